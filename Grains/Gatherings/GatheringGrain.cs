@@ -109,6 +109,10 @@ internal sealed class GatheringGrain(
             ReopenRules.Validate(actor, room.Info, room.Terms, room.IsEnteredLate, Now);
     }
 
+    /// <summary>
+    /// Called after a finished meeting was changed outside the grain, as by voiding it or correcting its attendance. It
+    /// announces "closed" again, to everybody invited (null), so that their pages learn of the change.
+    /// </summary>
     public async Task Reread()
     {
         await Turn.Reload();
@@ -171,6 +175,7 @@ internal sealed class GatheringGrain(
             static refusal => new SignAnswer(refusal, null)
         );
 
+    /// <summary>A background job calls this, so that a meeting opens and ends even if no timer is running.</summary>
     public async Task Tick()
     {
         if (Turn.State is { Terms.State: GatheringState.Planned } planned)
@@ -228,6 +233,7 @@ internal sealed class GatheringGrain(
         return Task.FromResult(snapshot);
     }
 
+    /// <summary>Reloads if the organisation has moved in the tree, because other officers are then above it.</summary>
     public Task Moved(string path) => Turn.State?.Info.NodePath == path ? Task.CompletedTask : Turn.Reload();
 
     public Task Unsubscribe(string node)
@@ -260,7 +266,8 @@ internal sealed class GatheringGrain(
 
     /// <summary>
     /// Loads the room at activation, and again after a fault. A reload keeps the connected devices, microphones and
-    /// video feeds. A new activation knows no devices, so everybody who was inside gets a short time to reconnect.
+    /// video feeds. A new activation knows no devices, so everybody who was inside gets a short time to reconnect. With
+    /// <paramref name="takesFence"/> it first locks out older activations.
     /// </summary>
     public async Task<Room?> Load(Room? discarded, bool takesFence, CancellationToken cancellation)
     {
@@ -277,6 +284,7 @@ internal sealed class GatheringGrain(
         }
 
         _roomClock ??= RoomClock.Resume(clock, row);
+        // Nothing could be committed while the disk was full, so that time counts as an outage too.
         if (discarded is null || Turn.IsDiskFull)
         {
             room.Outage.NoteOutage(row.AliveAt, Now);
@@ -416,6 +424,7 @@ internal sealed class GatheringGrain(
     /// <summary>Reads what a batch needs, and returns the function that decides each of its commands.</summary>
     private async ValueTask<Func<RoomCommand, UnitOfWork, RoomAnswer>> Prepare(Room room, RoomCommand[] commands)
     {
+        // The recorder reads what restricts sound recording, and the reader everything else.
         await Recorder.ReadRestrictions(room, commands);
         var newcomers = await Reader.ReadFor(room, commands);
         return newcomers.Count == 0 ? room.Decide : AdmitAndDecide;
@@ -439,6 +448,7 @@ internal sealed class GatheringGrain(
             return;
         }
 
+        // Read what has changed outside the grain: who may vote, and which opinions officers have hidden.
         if (journal.IsUp)
         {
             await Reader.FollowVoters(open);

@@ -17,13 +17,14 @@ public sealed record GatheringTerms(
 ) : IRoomWrite
 {
     /// <summary>
-    /// How far the system clock has been set forward since the opening. The room keeps its own time
-    /// (<see cref="RoomClock"/>). Only <see cref="ClosesAt"/> follows the system clock, because people compare it with
-    /// their own clocks.
+    /// The system clock minus the room's own clock (<see cref="RoomClock"/>). It is zero unless the system clock was
+    /// set since the opening, and negative if it was set back. Only <see cref="ClosesAt"/> is in system time, because
+    /// people compare it with their own clocks.
     /// </summary>
     [Id(5)]
     public TimeSpan ClockSet { get; init; }
 
+    /// <summary>The agenda and the current item, the roles, the stage and the breakout groups.</summary>
     [Id(6)]
     public Proceedings Proceedings { get; init; } = Proceedings.None;
 
@@ -32,8 +33,8 @@ public sealed record GatheringTerms(
     public bool Chaired { get; init; }
 
     /// <summary>
-    /// Whether the meeting was voided (作废): it took place, but is stored as not held. Only <c>MeetingVoids</c>
-    /// changes this.
+    /// Whether the meeting was voided (作废) after it took place. Its state is then NotHeld, but it keeps its roster.
+    /// Only <c>MeetingVoids</c> changes this, so the update below omits it.
     /// </summary>
     [Id(8)]
     public bool Voided { get; init; }

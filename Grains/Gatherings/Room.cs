@@ -51,6 +51,9 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     /// <summary>Whether the meeting was held without Hub and recorded afterwards.</summary>
     public bool IsEnteredLate { get; }
+    /// <summary>
+    /// What changes during the meeting: its state, its times, and its proceedings (agenda and roles).
+    /// </summary>
     public GatheringTerms Terms { get; private set; }
     public RoomOptions Options { get; }
     public EntryLog Log { get; }
@@ -58,11 +61,14 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public VotesState Votes => field ??= new VotesState(Attendance);
 
     public Conversation Conversation { get; }
+    /// <summary>Pinning messages, and pausing everybody's writing.</summary>
     public Steering Steering { get; }
+    /// <summary>Microphones and slides. <see cref="Feeds"/> has screen sharing and cameras.</summary>
     public Stage Stage { get; }
     public Feeds Feeds { get; }
     public FilmShow FilmShow { get; }
     public RecordingRules Recording { get; }
+    /// <summary>The link to an external video conference.</summary>
     public Conference Conference { get; }
     public Lifecycle Lifecycle { get; }
     public Planning Planning { get; }
@@ -70,11 +76,15 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public Outage Outage { get; }
     public RollCall RollCall { get; }
     public Excusing Excusing { get; }
+    /// <summary>Who chairs, who takes the minutes, and who observes.</summary>
     public Chairing Chairing { get; }
+    /// <summary>Officers' commands, such as muting a member or reminding the absent.</summary>
     public Leading Leading { get; }
     public Agenda Agenda { get; }
+    /// <summary>The queue of raised hands, and whose turn it is to speak.</summary>
     public Floor Floor { get; }
     public QuestionTime Questions { get; }
+    /// <summary>Informal polls. <see cref="Votes"/> has the formal votes.</summary>
     public Polling Polling { get; }
     public OpinionRounds Rounds { get; }
     public VoteAccess VoteAccess { get; }
@@ -92,7 +102,9 @@ public sealed class Room : IConversationHost, ISteeredRoom
         Info.Type.HoldsVotes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
     public DateTimeOffset HeldAt => Terms.OpenedAt ?? Info.OpensAt;
 
-    /// <summary>When the meeting closes, by its own <see cref="RoomClock"/>.</summary>
+    /// <summary>
+    /// When the meeting closes by its own clock. ClosesAt is in system time, which is ClockSet ahead.
+    /// </summary>
     public DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
     public IReadOnlyList<Entry> Decisions => Log.Projection.ToState().Decisions;
     public Counts Counts =>
@@ -140,7 +152,10 @@ public sealed class Room : IConversationHost, ISteeredRoom
         return answer;
     }
 
-    /// <summary>Whether the actor may know that the gathering exists. Others always get "not found".</summary>
+    /// <summary>
+    /// Whether the actor may know that the gathering exists. Others always get "not found". Until the roster is frozen
+    /// at the opening, everybody may who would be invited (Covers is not null).
+    /// </summary>
     public bool IsVisibleTo(Actor actor) =>
         MayEnterUnlisted(actor)
         || (Attendance.Find(actor.Member)?.Line is not null && !(IsOpen && HasLapsed(actor)))

@@ -5,6 +5,8 @@ namespace Grains.Gatherings;
 /// The sequence number of the log entry that the command added, if any. A retried post gets that of its first attempt.
 /// </param>
 /// <param name="Worth">For a reflection (心得) on a study item: whether it earns a point.</param>
+/// <param name="At">When the room decided the command.</param>
+/// <param name="ClientId">The id that the sender gave the command, by which a retry is recognised.</param>
 [GenerateSerializer, Immutable, Alias("room-answer")]
 public sealed record RoomAnswer(
     [property: Id(0)] Refusal? Refusal,
@@ -19,7 +21,9 @@ public sealed record RoomAnswer(
     [Id(6)]
     public string? Group { get; init; }
 
-    /// <summary>Set if the command's client id was used before: whether the content was the same.</summary>
+    /// <summary>
+    /// Null unless the command is a retry. Then it says whether the content matched the first attempt.
+    /// </summary>
     [Id(7)]
     public Repeat? Repeat { get; init; }
 
@@ -32,8 +36,8 @@ public sealed record RoomAnswer(
         answers.Length > 0 && Array.TrueForAll(answers, static it => it.Refusal?.Rule == CommonRefusals.Overtaken.Rule);
 
     /// <summary>
-    /// Records <see cref="Repeat"/> for the current HTTP request, so that its response is marked like that of any other
-    /// retry.
+    /// The web node calls this to copy <see cref="Repeat"/> into the current HTTP request's ambient
+    /// <see cref="SentContent"/>, which tracks whether an idempotency key was reused with other content.
     /// </summary>
     public RoomAnswer RecordRepeat()
     {
@@ -43,6 +47,8 @@ public sealed record RoomAnswer(
 }
 
 /// <summary>What a member learns on entering a room: what they may do there, and what they have already done.</summary>
+/// <param name="Expected">The member is required to attend.</param>
+/// <param name="Since">When they first entered the meeting. In a chat or group, the time of this entry.</param>
 [GenerateSerializer, Immutable, Alias("entrance-view")]
 public sealed record EntranceView(
     [property: Id(0)] bool Officer,

@@ -10,16 +10,17 @@ internal sealed class RoomClock(TimeProvider clock, DateTimeOffset start)
     private readonly long _started = clock.GetTimestamp();
     public DateTimeOffset Now => (start + clock.GetElapsedTime(_started)).WholeMilliseconds();
 
-    /// <summary>How far the system clock is ahead of this clock.</summary>
+    /// <summary>How far the system clock is ahead of this clock. The room stores it as its terms' ClockSet.</summary>
     public TimeSpan Adjustment => clock.Now() - Now;
 
     /// <summary>
     /// Continues the clock of a stored room. It keeps the stored offset from the system clock, but never starts before
-    /// the room's last commit. Time during which Hub was down counts as elapsed.
+    /// the room's last commit. Time during which the server was down counts as elapsed.
     /// </summary>
     public static RoomClock Resume(TimeProvider clock, GatheringRow row)
     {
         var now = clock.Now() - row.Terms.ClockSet;
-        return new RoomClock(clock, now > row.AliveAt ? now : row.AliveAt);
+        var lastCommit = row.AliveAt;
+        return new RoomClock(clock, now > lastCommit ? now : lastCommit);
     }
 }

@@ -18,6 +18,7 @@ public sealed class Agenda(Room room)
         }
 
         var before = room.Proceedings.Agenda;
+        // Merge with any edit that somebody else has made since the sender read the agenda (Was).
         if (Edits.Merge(set.Was, new { Items = requested }, new { Items = before }, out var edit) is { } clash)
         {
             return Refuse(clash);
@@ -51,6 +52,7 @@ public sealed class Agenda(Room room)
 
         if (go.Item != room.Proceedings.Current)
         {
+            // AtItem returns the proceedings at that item, with the sound recording paused if the move requires it.
             room.SetProceedings(work, room.Recording.AtItem(go.Item));
         }
 
@@ -93,7 +95,10 @@ public sealed class Agenda(Room room)
     private Refusal? ValidateItem(int item) =>
         item >= 1 && item <= room.Proceedings.Agenda.Length ? null : AgendaRefusals.Item;
 
-    /// <summary>Shows the study material of the latest item reached that has any, or else of the first item that has any.</summary>
+    /// <summary>
+    /// Stores which study material the meeting's page shows: that of the latest item reached that has any, or else of
+    /// the first item that has any.
+    /// </summary>
     public void ShowMaterial(UnitOfWork work)
     {
         var material = room.Proceedings.Agenda.Select(static item => item.Study).ToArray();

@@ -73,7 +73,8 @@ public sealed record WithdrawExcuse(Actor Actor, [property: Id(0)] string Member
 
 /// <summary>
 /// One person on the roster, the participant list that is frozen when the gathering opens. A later transfer of the
-/// member does not change it.
+/// member does not change it. <paramref name="Unit"/> names their organisation, <paramref name="Category"/> is their
+/// standing (such as full member), and <paramref name="Relation"/> says whether they are registered there.
 /// </summary>
 /// <param name="Expected">
 /// The person is required to attend (应到). False for invited activists, applicants and guests.
@@ -91,7 +92,7 @@ public sealed record RosterLine(
     [property: Id(6)] bool Eligible
 )
 {
-    /// <summary>A policy from above lets the member vote here although registered elsewhere.</summary>
+    /// <summary>The member is registered elsewhere, but a higher organisation's policy lets them vote here.</summary>
     [Id(7)]
     public bool Granted { get; init; }
 
@@ -103,11 +104,15 @@ public sealed record RosterLine(
     [Id(9)]
     public DateTimeOffset? ConferenceAt { get; init; }
 
-    /// <summary>Invited in person, so the line needs no office or membership.</summary>
+    /// <summary>
+    /// The person was invited individually, so they keep their place without an office or membership.
+    /// </summary>
     [Id(10)]
     public bool Invited { get; init; }
 
-    /// <summary>The input for checks of rights. Everybody on the roster is treated as a home member here.</summary>
+    /// <summary>
+    /// The input for checks of rights. Its kind of membership keeps the default, Home, for everybody.
+    /// </summary>
     internal Belonging Belonging => new(Category, Relation, Granted: Granted);
 }
 
@@ -171,7 +176,10 @@ public enum Presence
     Excused,
 }
 
-/// <summary>One roster line as it stands now, for officers only.</summary>
+/// <summary>
+/// One roster line as it stands now, for officers only. <paramref name="Seconds"/> is the time spent inside.
+/// <paramref name="Reason"/> is that of an excuse; it is withheld from an account that was reset and is unconfirmed.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("roster-status")]
 public sealed record RosterStatus(
     [property: Id(0)] RosterLine Line,
@@ -206,9 +214,10 @@ public sealed record RosterStatus(
 
 /// <summary>The figures that everyone in the room sees. They are totals, so a lost update does no harm.</summary>
 /// <param name="Expected">Required to attend (应到).</param>
-/// <param name="Present">Came in at least once (实到).</param>
+/// <param name="Present">Those of the expected who came in at least once (实到).</param>
 /// <param name="Excused">Excused (请假).</param>
 /// <param name="Inside">Connected or on site now, including guests but not observers.</param>
+/// <param name="Eligible">How many may vote. <paramref name="EligibleInside"/> of them are inside.</param>
 [GenerateSerializer, Immutable, Alias("counts")]
 public sealed record Counts(
     [property: Id(0)] int Expected,

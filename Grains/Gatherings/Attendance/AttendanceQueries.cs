@@ -48,7 +48,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
 
     /// <summary>
     /// Returns a page of the frozen roster, skipping the first <paramref name="after"/> lines, and the offset of the
-    /// next page.
+    /// next page. Both offsets count all lines, before any filter.
     /// </summary>
     public async Task<(RosterStatus[] Lines, int? Next)> Roster(
         GatheringSummary gathering,
@@ -59,6 +59,8 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
     )
     {
         var (id, wanted) = (gathering.Info.Id, only?.ToString() ?? "");
+        // "unmarked" lines are left out: the meeting was entered afterwards, and nobody noted whether they came. The
+        // test of client_id matches a partial index. Eligible means "may vote", and granted "only by a policy".
         var lines = await database.Query<LineRow>(
             $"""
             select r.member, r.name, r.unit, r.category, r.relation, r.expected, r.eligible, r.granted,
@@ -95,6 +97,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
         ).ToLookup(static mark => mark.Member);
         var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
         var (disputed, corrected) = (await disputes.GetDisputingMembers(id), await disputes.GetOriginalMarks(id));
+        // The audit's detail is the id of the marked member. Appending '' keeps the query off any index on action.
         var markedByHand = (
             await database.Query<string>(
                 $"select detail from audit where subject = {id} and action || '' = {MinutesActions.Mark}",
@@ -110,9 +113,8 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
                     var stay = Stay.From(marks[line.Member], opened, ended);
                     MeetingMark? originalMark = corrected.TryGetValue(line.Member, out var first) ? first : null;
                     // A correction counts the member as present from the opening, so the real arrival time is unknown.
-                    var isArrivalTimeKnown =
-                        !isFolded
-                        && (stay.FirstIn != opened || (originalMark is null && !markedByHand.Contains(line.Member)));
+                    var isCorrected = originalMark is not null || markedByHand.Contains(line.Member);
+                    var isArrivalTimeKnown = !isFolded && !(isCorrected && stay.FirstIn == opened);
                     return new RosterStatus(
                         new RosterLine(
                             line.Member,
@@ -256,6 +258,7 @@ public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes 
             );
         }
 
+        // Unlike the counts above, this omits every message that was ever hidden, not only those recalled by authors.
         var speakers = await database.First<Speakers>(
             $"""
             select (select count(*) from roster_line where gathering = {gathering}) - count(*) as none,

@@ -1,10 +1,11 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// The in-memory attendance of one gathering (meeting): who is expected, who came and who is inside. Methods return the
-/// mark (an "in" or "out" event) that the caller must commit, if any. Counts are updated incrementally, so that
-/// expected = present + excused + absent always holds and no message or tick scans the roster. Only the grain's turn
-/// touches it, so it needs no lock.
+/// The in-memory attendance of one gathering (meeting). A person is "present" once they have come at all, and "inside"
+/// while connected, on site (in the hall), or "lost": without a device, but still given time to reconnect. Methods
+/// return the mark (an "in" or "out" event) that the caller must commit, if any. Counts are updated incrementally, so
+/// that expected = present + excused + absent always holds and no message or tick scans the roster. Only the grain's
+/// turn touches it, so it needs no lock.
 /// </summary>
 /// <param name="inLifeGroup">The gathering is a life group's, where only Party members earn points.</param>
 public sealed class AttendanceState(bool inLifeGroup = false)
@@ -23,7 +24,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     public Counts Counts => new(_expected, _present, _excused, _inside, _eligible, _eligibleInside);
     public IReadOnlyCollection<Attendee> People => _people.Values;
 
-    /// <summary>How long a member stays present without a device. Null until the meeting opens.</summary>
+    /// <summary>How long a member stays inside without a device. Null until the meeting opens.</summary>
     public TimeSpan? Grace { get; set; }
 
     /// <summary>How many Party members of the roster are inside.</summary>
@@ -69,7 +70,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         (who.OnSite, who.Lost) = (on, null);
         MarkChanged(who.Member);
         AttendeeChanged?.Invoke(who);
-        return Mark(who, inside: on || who.Connected, now);
+        return SetInside(who, inside: on || who.Connected, now);
     }
 
     /// <summary>Discards a stay that was marked by mistake, and returns when it began.</summary>
@@ -124,7 +125,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
 
         (who.Lost, who.LeftAt) = (null, null);
         AttendeeChanged?.Invoke(who);
-        return Mark(who, inside: true, now);
+        return SetInside(who, inside: true, now);
     }
 
     /// <summary>Removes a device. Returns the mark to commit if the stay ends at once.</summary>
@@ -149,17 +150,19 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
 
         // A stale connection from before a network change must not give a grace period to somebody who has left.
-        var hasLeft = now - who.LeftAt <= RoomLimits.DeadUnnoticed;
-        if (!hasLeft)
+        var hasJustLeftOnPurpose = who.LeftAt is { } leftAt && now - leftAt <= RoomLimits.DeadUnnoticed;
+        if (!hasJustLeftOnPurpose)
         {
             StartGracePeriod(who, now);
             return null;
         }
 
-        return Mark(who, inside: false, now);
+        return SetInside(who, inside: false, now);
     }
 
-    /// <summary>Handles leaving without a connection. Returns the mark to commit if the stay ends.</summary>
+    /// <summary>
+    /// Handles leaving by a separate request, such as signing out. Returns the mark to commit, if any.
+    /// </summary>
     public AttendanceMark? Depart(Attendee who, Departure departure, DateTimeOffset now)
     {
         if (!departure.SignedOut)
@@ -178,7 +181,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         }
 
         who.LastSeen = who.Lost?.At ?? now;
-        return who.OnSite ? null : Mark(who, inside: false, who.LastSeen.Value);
+        return who.OnSite ? null : SetInside(who, inside: false, who.LastSeen.Value);
     }
 
     /// <summary>Drops all devices of a web node that has stopped or no longer responds.</summary>
@@ -242,13 +245,13 @@ public sealed class AttendanceState(bool inLifeGroup = false)
             .. _awaitingReconnect
                 .Where(w => w.Lost!.Value.Until <= now)
                 .OrderBy(static w => w.Member, StringComparer.Ordinal)
-                .Select(w => Mark(w, inside: false, w.Lost!.Value.At)!),
+                .Select(w => SetInside(w, inside: false, w.Lost!.Value.At)!),
         ];
     }
 
     /// <summary>Returns the marks that end every stay when the gathering closes.</summary>
     public IEnumerable<AttendanceMark> EndAll(DateTimeOffset now) =>
-        [.. _people.Values.Where(w => w.Inside).Select(w => Mark(w, inside: false, w.Lost?.At ?? now)!)];
+        [.. _people.Values.Where(w => w.Inside).Select(w => SetInside(w, inside: false, w.Lost?.At ?? now)!)];
 
     /// <summary>Marks the member's roster line as changed, for <see cref="TakeChanges"/>.</summary>
     public void MarkChanged(string member) => _changed.Add(member);
@@ -296,8 +299,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
 
         var until = lostAt + (Grace ?? RoomLimits.Linger);
         who.Lost = (lostAt, until > atLeastUntil ? until : atLeastUntil);
-        // After an outage that has used up the grace, only those who are back make a quorum.
-        // A guest's page polls, so it has no connection between requests. Guests are therefore never shown as dropped.
+        // IsInGrace means that they still count for the quorum. They do not if only atLeastUntil keeps them inside,
+        // because an outage has used up the grace. A guest's page polls, so it has no connection between requests.
+        // Guests are therefore never shown as dropped.
         who.IsInGrace = Grace is not null && who.Line?.Category != Category.Guest && until >= atLeastUntil;
         _awaitingReconnect.Add(who);
         if (who.IsInGrace)
@@ -308,7 +312,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     }
 
     /// <summary>Records that the person came in or went out. Returns the mark to commit, or null if nothing changed.</summary>
-    private AttendanceMark? Mark(Attendee who, bool inside, DateTimeOffset at)
+    private AttendanceMark? SetInside(Attendee who, bool inside, DateTimeOffset at)
     {
         if (who.Inside == inside)
         {

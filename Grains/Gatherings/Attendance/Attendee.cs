@@ -18,11 +18,16 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public string Member => member;
     public string Name => name;
     public RosterLine? Line => line;
+    /// <summary>The person is required to attend (应到).</summary>
     public bool Expected => line is { Expected: true };
+    /// <summary>The person may vote here.</summary>
     public bool Eligible => line is { Eligible: true };
     public bool IsPartyMember => line is not null && Rights.IsPartyMember(line.Category);
 
-    /// <summary>Whether the person earns points. Guests, observers and enterprise seat holders do not.</summary>
+    /// <summary>
+    /// Whether the person earns points: a member on the roster who has that right. In a life group (组织生活小组, which
+    /// meets outside the branches), only Party members do.
+    /// </summary>
     public bool Earns { get; } =
         line is not null
         && Rights.Authorize(line.Belonging, Right.EarnPoints) is null
@@ -57,7 +62,10 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     /// <summary>When the last device was lost, and the deadline to reconnect without a break.</summary>
     public (DateTimeOffset At, DateTimeOffset Until)? Lost { get; set; }
 
-    /// <summary>The person has lost their connection but still counts for the quorum.</summary>
+    /// <summary>
+    /// The person is <see cref="Lost"/> but still counts for the quorum. A guest does not, nor does somebody whose
+    /// grace was used up by an outage, although both stay inside until the deadline.
+    /// </summary>
     public bool IsInGrace
     {
         get => field && Lost is not null;
@@ -104,8 +112,8 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public bool RemoveSessions(string[] sessions) => RemoveDevices((_, session) => sessions.Contains(session));
 
     /// <summary>
-    /// Whether one of these sessions has a connected device, or had the lost device for which the seat is kept. After a
-    /// restart that device is unknown, so any session matches.
+    /// Whether one of these sessions has a connected device, or had the lost device for which the person is kept
+    /// inside. After a restart that device is unknown, so any session matches.
     /// </summary>
     public bool IsSeatedUnder(string[] sessions) =>
         Connected
@@ -120,6 +128,7 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         {
             Inside = true;
             _stayBeganAt = mark.At;
+            // Being marked on site brings no device back, so it does not reset when the last one went away.
             if (!OnSite)
             {
                 LastSeen = null;
@@ -145,13 +154,14 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
         && _timeInEarlierStays < TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Discards the current stay, or all stays if <see cref="IsOnlyTicked"/>. Returns when the first discarded stay
-    /// began.
+    /// Undoes a mistaken tick as on site: discards the current stay, or all stays if <see cref="IsOnlyTicked"/>.
+    /// Returns when the first discarded stay began.
     /// </summary>
     public DateTimeOffset ForgetStays()
     {
         if (IsOnlyTicked)
         {
+            // Treat all stays as one that began at FirstIn, which is then cleared below.
             (_stayBeganAt, _timeInEarlierStays, LastSeen) = (FirstIn!.Value, TimeSpan.Zero, null);
         }
 

@@ -18,9 +18,10 @@ public sealed class Excusing(Room room)
         }
 
         var who = room.Attendance.Find(excuse.Member);
-        // The reason of an existing excuse can be erased at any time.
+        // The reason of an existing excuse can be erased at any time, by sending the placeholder "—" (NoReason).
         var erasesReason = reason == Excuse.NoReason && who?.Excuse is not null;
-        // The deadline applies only to planned gatherings. Nobody could reply in advance to one called on the spot.
+        // Members must excuse themselves before a planned gathering opens. Nobody could reply in advance to one called
+        // on the spot.
         if (
             room.Info.WasPlanned()
             && !room.Info.IsAhead(room.Terms, work.At)
@@ -60,6 +61,7 @@ public sealed class Excusing(Room room)
         };
     }
 
+    /// <summary>Withdraws an excuse. Accepting the invitation does so too, and passes its own audit action.</summary>
     public RoomAnswer DecideWithdraw(
         WithdrawExcuse withdraw,
         UnitOfWork work,
@@ -74,6 +76,7 @@ public sealed class Excusing(Room room)
         // Before the opening there is no roster to check, so the row is deleted whether or not it exists.
         if (!room.IsOpen || room.Attendance.Find(withdraw.Member) is { Presence: Presence.Excused })
         {
+            // Writing an excuse with an empty reason deletes the row.
             var write = new Excuse(withdraw.Member, "", withdraw.Actor.Member, work.At);
             work.Add(write);
             work.Audit(withdraw.Actor.Member, action, room.Info.Id, withdraw.Member);

@@ -9,5 +9,7 @@ public enum MeetingMark
     LateAndLeftEarly,
     Excused,
     Absent,
+
+    /// <summary>Missed the meeting, and studied its content afterwards (补学). It is not attendance.</summary>
     CaughtUp,
 }

@@ -51,6 +51,7 @@ public sealed class RollCall(Room room)
     /// <summary>Keeps each author's message count up to date. A recalled message no longer counts.</summary>
     public void Apply(Entry entry)
     {
+        // Questions were never counted as messages, so recalling one changes nothing.
         var isRecall =
             entry is { Kind: EntryKind.Hidden, TakenBack: not null, Target: { } target }
             && room.Log.Projection.Questions.Find(target) is null;
@@ -80,6 +81,7 @@ public sealed class RollCall(Room room)
             return RefuseUnlisted(enter.Actor);
         }
 
+        // A member of a virtual branch or life group must first have signed its current rules.
         if (Rights.AuthorizeSigned(enter.Actor, room.Info.NodePath) is { } unsigned)
         {
             return Refuse(unsigned);
@@ -87,11 +89,14 @@ public sealed class RollCall(Room room)
 
         var isResponsible =
             enter.Actor.Member == room.Info.Summoner || RosterScope.KeepsAttendance(room.Info, enter.Actor);
+        // Somebody who is neither on the roster nor running the meeting is listed as an observer (列席).
         if (who.Line is null && !isResponsible && !isRecorder)
         {
             room.Chairing.SitIn(enter.Actor, work);
         }
 
+        // An API client never attends. An officer who only watches from the console does not either, unless they are
+        // responsible for the meeting or it is a confidential life meeting (生活会).
         var countsAsAttending =
             !enter.IsProgram && (isResponsible || !enter.Watching || room.Info.Type.IsLifeMeeting());
         if (
@@ -138,6 +143,7 @@ public sealed class RollCall(Room room)
         return Done;
     }
 
+    /// <summary>Like <see cref="DecideExit"/>, but for whole sign-in sessions instead of one connection.</summary>
     public RoomAnswer DecideDeparture(Actor actor, Departure departure, UnitOfWork work)
     {
         if (room.Attendance.Find(actor.Member) is not { } who || !who.IsSeatedUnder(departure.Sessions))
@@ -168,7 +174,8 @@ public sealed class RollCall(Room room)
             && room.Attendance.Find(mark.Member) is { Line: not null } who
         )
         {
-            // If the member's phone was connected during that stay, they did attend and have only left the hall.
+            // Undo the stay only if an officer's tick ("on site") is its sole evidence. If the member's phone was
+            // connected during it, they did attend and have only left the hall.
             if (who is { IsOnlyTicked: true } or { OnSite: true, Connected: false, LastSeen: null })
             {
                 UndoMistakenStay(mark.Actor, who, work);
@@ -261,6 +268,7 @@ public sealed class RollCall(Room room)
     private void UndoMistakenStay(Actor actor, Attendee who, UnitOfWork work)
     {
         Sql own = $"gathering = {room.Id} and member = {who.Member}";
+        // This clears FirstIn if no earlier stay remains. If one does, an "out" mark at "since" ends it, and is kept.
         var since = room.Attendance.UndoMistakenStay(who);
         work.Add(
             SqlWrite.May(

@@ -15,6 +15,10 @@ public static class ChatLimits
 }
 
 /// <summary>A chat's database row, as its grain reads it on activation.</summary>
+/// <param name="Epoch">A random id of the log. Sequence numbers are comparable only within one epoch.</param>
+/// <param name="Head">The sequence number of the last log entry.</param>
+/// <param name="Fence">A counter that each load raises, so that older activations cannot commit.</param>
+/// <param name="AliveAt">The time of the last commit.</param>
 [method: ExplicitConstructor]
 internal sealed record ChatRow(
     string Id,
@@ -32,9 +36,12 @@ internal sealed record ChatRow(
     private static readonly DateTimeOffset Never = DateTimeOffset.FromUnixTimeMilliseconds(253_402_300_799_000);
 
     /// <summary>A chat before its first entry.</summary>
-    public static RoomState Empty => new(0, GatheringState.Open, Never, 0, [], [], []);
+    public static RoomState Empty =>
+        new(Head: 0, GatheringState.Open, ClosesAt: Never, SlowSeconds: 0, Muted: [], Decisions: [], Messages: []);
 
-    /// <summary>Describes the chat as a gathering, because the protocol uses that header for every room.</summary>
+    /// <summary>
+    /// Describes the chat as a gathering, which the protocol requires of every room. Type is a placeholder.
+    /// </summary>
     public GatheringInfo Info =>
         new(
             Id,
@@ -43,12 +50,12 @@ internal sealed record ChatRow(
             Name,
             Subtree: true,
             GatheringType.Flash,
-            Name,
+            Topic: Name,
             Activists: true,
-            "",
-            "",
-            FoundedAt,
-            FoundedAt
+            Summoner: "",
+            SummonerName: "",
+            OpensAt: FoundedAt,
+            SummonedAt: FoundedAt
         );
 }
 
@@ -71,11 +78,11 @@ internal sealed record NoticeCall(long Seq, string Author, DateTimeOffset At) : 
 {
     RowWrite IRoomWrite.Row(string gathering)
     {
-        var (call, node) = ($"{gathering}/{Seq}", RoomId.NodeOfChat(gathering));
+        var (eventId, node) = ($"{gathering}/{Seq}", RoomId.NodeOfChat(gathering));
         Sql members = $"""
             select distinct s.member from node n join membership s on s.node = n.id and s.until is null
             where (n.id = {node} or n.parent = {node}) and s.member <> {Author}
             """;
-        return Sql.May(InboxLines.Add(members, call, Urgency.Soon, gathering, At));
+        return Sql.May(InboxLines.Add(members, eventId, Urgency.Soon, gathering, At));
     }
 }

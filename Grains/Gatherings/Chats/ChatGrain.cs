@@ -20,6 +20,8 @@ public interface IChatGrain : IRoomGrain
 /// Runs a <see cref="ChatRoom"/>: decides its commands in order, commits them, and publishes the new entries to the
 /// relays (one for each subscribed web node). Membership is read from the database for every batch, so somebody who has
 /// left can neither write nor receive anything. The grain stays active while somebody has the chat open.
+/// <see cref="Turn"/> calls Load, and then Begin, Seal and Publish for each change: a batch of commands (Submit), a
+/// decision that may be refused (Run), or one that cannot (Change).
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
 internal sealed class ChatGrain(
@@ -70,11 +72,13 @@ internal sealed class ChatGrain(
 
     public async Task<Refusal?> Judge(Actor actor, long seq, bool stands, string reason)
     {
+        // Anybody who is not to rule on this message gets "not found".
         if (Turn.State is not { } chat || await chats.GetSupervisedItems(actor, Id, seq) is not [var item, ..])
         {
             return Turn.Missing;
         }
 
+        // This loads the message into the room, which holds only the latest ones.
         await Reader.ReadJudged(chat, seq);
         return await Turn.Run(
             (room, work) =>
@@ -105,6 +109,7 @@ internal sealed class ChatGrain(
         return Task.FromResult(snapshot);
     }
 
+    /// <summary>Reloads if the organisation has moved in the tree, because other officers are then above it.</summary>
     public Task Moved(string path) => Turn.State?.Info.NodePath == path ? Task.CompletedTask : Turn.Reload();
 
     public Task Unsubscribe(string node)
@@ -119,6 +124,7 @@ internal sealed class ChatGrain(
 
     public async Task<ChatRoom?> Load(ChatRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
+        // Taking the fence locks out older activations. The discarded state is not needed: the grain holds the devices.
         var row = await (takesFence ? chats.TakeFence(Id, clock.Now(), cancellation) : chats.ReadRow(Id, cancellation));
         if (row is null)
         {
@@ -127,6 +133,7 @@ internal sealed class ChatGrain(
 
         _latestTime = row.AliveAt;
         var rules = await store.PostingRules(row.Info, cancellation);
+        // Only the log's tail is replayed. "before" is the state ahead of it, with the reactions to older notices.
         var (before, reactions) = await chats.Before(row, Now, cancellation);
         var room = new ChatRoom(row, before with { Rules = rules.Current }, _devices, options.Value);
         var conversation = room.Conversation;

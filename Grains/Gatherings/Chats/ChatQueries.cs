@@ -12,7 +12,7 @@ public sealed record OwnChat(string Node, string Name, NodeKind Kind, long Peopl
     public string Id => RoomId.OfChat(Node);
 }
 
-/// <summary>A file of a chat.</summary>
+/// <summary>A file of a chat. <paramref name="By"/> is the uploader's name, and Member their id.</summary>
 [method: ExplicitConstructor]
 public sealed record ChatFile(
     string Media,
@@ -43,7 +43,7 @@ public sealed record ChatWorkItem(
     DateTimeOffset At
 )
 {
-    /// <inheritdoc cref="FlaggedMessage.IsRemoved"/>
+    /// <summary>True if its author has removed it since, and otherwise null. It is shown as it was reported.</summary>
     public bool? IsRemoved { get; init; }
 }
 
@@ -108,13 +108,14 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         var after = Math.Max(0, chat.Head - ChatLimits.Tail);
         var state = ChatRow.Empty;
         foreach (
-            var order in await messages.Entries(
+            var moderationEntry in await messages.Entries(
                 $"gathering = {chat.Id} and kind in ('Muted', 'Unmuted', 'SlowMode') and seq <= {after} order by seq",
                 cancellation
             )
         )
         {
-            state = (state with { Head = order.Seq - 1 }).Apply([order]);
+            // Apply accepts only the next entry, so skip those in between.
+            state = (state with { Head = moderationEntry.Seq - 1 }).Apply([moderationEntry]);
         }
 
         Sql onTop =
@@ -205,7 +206,8 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
 
     /// <summary>
     /// Returns which of these people now belong to the node or a group below it, and since when. Moving between groups
-    /// of one branch does not interrupt the membership.
+    /// of one branch does not interrupt the membership. Nor does a move that was taken back: <c>resumes</c> is then the
+    /// original start.
     /// </summary>
     internal async Task<IReadOnlyDictionary<string, ChatMember>> Members(
         string node,
@@ -438,6 +440,9 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         }
 
         Sql which = only is null ? $"" : (Sql)$"and w.gathering = {only} and w.seq = {seq}";
+        // The items are open flags on a leader's message, and appeals that this officer may review. The three scopes: a
+        // chat in the tree goes to the nearest officers above it, a virtual branch's to its county, and one without a
+        // county to Hub's operators.
         var rows = await database.Query<WorkItemRow>(
             $"""
             select w.gathering as chat, n.name as node_name, w.seq, w.reason, w.appeal, w.at, w.kept_body, w.kept_edit
@@ -472,6 +477,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             var message = (await messages.ReadWithHistory(reports.Key.Chat, [reports.Key.Seq], cancellation)).Aggregate(
                 (it, next) => next.Kind == EntryKind.Edited && next.At <= last.At ? it.ChangedBy(next) : it
             );
+            // A flag keeps a copy of the message only if its author removed it while the report was open.
             if (FlagEvidence.Read(last.KeptBody, last.KeptEdit) is { } kept)
             {
                 message = message with { Text = kept.Text, Picture = kept.Picture, Clip = kept.Clip, File = kept.File };

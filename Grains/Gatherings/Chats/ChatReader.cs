@@ -14,9 +14,10 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
     private MentionIndex? _names;
     private DateTimeOffset _namesLoadedAt;
 
-    /// <summary>A time no later than the first entry. Members who joined before it need no search.</summary>
+    /// <summary>The log has no entry before this time, so <see cref="FindSeqBefore"/> need not search there.</summary>
     private DateTimeOffset _noEntriesBefore;
 
+    /// <summary>Loads what these commands need: old messages into the room, and the people into the result.</summary>
     /// <param name="readers">Those who have a device in the chat.</param>
     public async Task<ChatPeople> ReadFor(
         ChatRoom room,
@@ -29,6 +30,7 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
         var concerned = readers
             .Union(commands.Select(static command => command.Actor.Member))
             .Union(commands.OfType<Mute>().Select(static mute => mute.Member));
+        // Reads.Together sends the queries that are started together in one round trip.
         var members = await Reads.Together(async () =>
         {
             var reading = chats.Members(node, [.. concerned]);
@@ -36,12 +38,12 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             return await reading;
         });
 
-        var from = new Dictionary<string, long>();
+        var joinedAfter = new Dictionary<string, long>();
         foreach (
             var member in commands.OfType<Enter>().Select(static enter => enter.Actor.Member).Where(members.ContainsKey)
         )
         {
-            from[member] = await FindSeqBefore(room, members[member].Since);
+            joinedAfter[member] = await FindSeqBefore(room, members[member].Since);
         }
 
         if (
@@ -57,17 +59,21 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             await ReadCallsToAll(room, now);
         }
 
-        var flagged = commands
+        // Reports about a leader go to the level above, so the room must know who leads. The top organisation has no
+        // level above, so a report about its only leader cannot be decided.
+        var flaggedAuthors = commands
             .OfType<DismissFlags>()
             .Select(dismiss => room.Conversation.Posting.AuthorOf(dismiss.Seq));
         var isRoot = Rights.IsRoot(room.Info.NodePath) && !OutsideTree.IsOutside(room.Info.NodePath);
-        return new ChatPeople(members, from, await chats.Leaders(node, [.. flagged.OfType<string>()]), _names)
+        return new ChatPeople(members, joinedAfter, await chats.Leaders(node, [.. flaggedAuthors.OfType<string>()]), _names)
         {
             SoleRootOfficer = isRoot && commands.OfType<Flag>().Any() ? await chats.SoleLeader(node) : null,
         };
     }
 
-    /// <summary>Loads a message with its latest text, before a turn that may hide or restore it.</summary>
+    /// <summary>
+    /// Loads a message before a ruling on it. Its edited text goes to HiddenMessages, for a restoration.
+    /// </summary>
     public async Task ReadJudged(ChatRoom room, long seq)
     {
         await LoadOlderMessages(room, [seq]);

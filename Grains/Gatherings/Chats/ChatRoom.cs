@@ -30,6 +30,7 @@ internal sealed class ChatRoom : IConversationHost
             ? Refuse(command, refusal)
             : command switch
             {
+                // Watching means observing from an officer's console, which only meetings have.
                 Enter { Watching: false } enter => DecideEnter(enter, work),
                 Exit exit => DecideExit(exit, work),
                 Post post => Conversation.Post(post, work),
@@ -59,6 +60,7 @@ internal sealed class ChatRoom : IConversationHost
 
     void IConversationHost.Posted(UnitOfWork work, Entry message, string[] meant)
     {
+        // A message's Value makes it a notice, pinned until then. NoticeWrite stores that; NoticeCall notifies people.
         if (message.Value is { } until)
         {
             work.Add(new NoticeWrite(message.Seq, DateTimeOffset.FromUnixTimeMilliseconds(until)));
@@ -69,7 +71,8 @@ internal sealed class ChatRoom : IConversationHost
             work.Add(new NoticeCall(message.Seq, message.Author!, work.At));
         }
 
-        // The notification's SQL skips people who no longer belong, so nobody is filtered here.
+        // The notification's SQL skips people who no longer belong, so nobody is filtered here. "meant" has the ids
+        // that the author chose where several people share a mentioned name.
         var names = MentionIndex.HasAtSign(message.Text) ? People.Names : null;
         Conversation.NotifyMembers(
             work,
@@ -83,16 +86,18 @@ internal sealed class ChatRoom : IConversationHost
         {
             Exit => null,
             _ when !IsVisibleTo(command.Actor) => CommonRefusals.NotFound,
+            // A member of a virtual branch or life group must first have signed its current rules.
             Enter { Watching: false } => Rights.AuthorizeSigned(command.Actor, Info.NodePath),
             Post { Until: not null } when !IsOfficer(command.Actor) => ChatRefusals.Notice,
             Post { Until: { } until } when until <= now || until > now + ChatLimits.MaxNoticeDuration =>
                 ChatRefusals.Until,
             Post or Edit when IsSuspended(command.Actor) => RightRefusals.VirtualSuspended,
+            // Nobody could decide a flag (report) on a message by the top organisation's only officer.
             Flag flag
                 when People.SoleRootOfficer is { } officer
                     && officer != flag.Actor.Member
                     && Conversation.Posting.AuthorOf(flag.Seq) == officer => ChatRefusals.NoJudge,
-            // Only the supervising organisation may dismiss flags on a leader's message.
+            // Only the supervising organisation may dismiss flags on a leader's message, through ChatGrain.Judge.
             DismissFlags dismiss
                 when Conversation.Posting.AuthorOf(dismiss.Seq) is { } author && People.Leaders.Contains(author) =>
                 ModerationRefusals.FlagTarget,
@@ -133,9 +138,6 @@ internal sealed record ChatPeople(
 {
     public static readonly ChatPeople None = new(new Dictionary<string, ChatMember>(), [], new HashSet<string>(), null);
 
-    /// <summary>
-    /// The root's only officer, about whom nobody in Hub could decide a report. It is loaded only when somebody
-    /// reports.
-    /// </summary>
+    /// <summary>The top organisation's only officer, if it has just one. Loaded only when somebody flags.</summary>
     public string? SoleRootOfficer { get; init; }
 }

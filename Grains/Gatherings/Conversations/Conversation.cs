@@ -37,11 +37,14 @@ public sealed class Conversation : IModeratedThread
 
     string IModeratedThread.Id => _log.Id;
 
-    /// <summary>What a member gets on entering: their own rights, reactions, mentions and appeals.</summary>
+    /// <summary>
+    /// What a member gets on entering: their rights, reactions, mentions (Called), and appeals made and denied.
+    /// </summary>
     public EntranceView EntranceOf(Actor actor, DateTimeOffset since)
     {
         var (member, muted) = (actor.Member, _log.Projection.Muted(actor.Member));
-        return new EntranceView(_host.IsOfficer(actor), muted is null && _host.IsInside(member), Expected: false, since)
+        var isOfficer = _host.IsOfficer(actor);
+        return new EntranceView(isOfficer, MaySpeak: muted is null && _host.IsInside(member), Expected: false, since)
         {
             Reacted = Reactions.GetOwnReactions(member),
             Called = _mentions.GetAll(member),
@@ -100,6 +103,7 @@ public sealed class Conversation : IModeratedThread
             Picture: post.Picture,
             Quote: Posting.QuoteOf(post.ReplyTo),
             Clip: post.Clip,
+            // Until makes a chat message a notice, pinned until then. GoodDeed labels it as a good deed (好人好事).
             Value: post.Until?.ToUnixTimeMilliseconds(),
             File: post.File,
             GoodDeed: post.GoodDeed
@@ -108,6 +112,7 @@ public sealed class Conversation : IModeratedThread
             Meant = post.Meant,
             ToAll = CallsToAll.Decide(text, _host.IsOfficer(post.Actor), work.At),
         };
+        // A meeting adds the author's byline, and the members whom the message mentions or replies to.
         entry = _host.Complete(entry, post.Actor);
         _log.Write(work, entry);
         _host.Posted(work, entry, post.Meant ?? []);
@@ -204,6 +209,9 @@ public sealed class Conversation : IModeratedThread
     public RoomAnswer AcceptRules(AcceptRules accept, UnitOfWork work) =>
         _host.IsVisibleTo(accept.Actor) ? Rules.Accept(accept, work) : Refuse(CommonRefusals.NotFound);
 
+    /// <summary>
+    /// Mutes a member, or unmutes them if the command has no reason. An officer cannot mute themselves.
+    /// </summary>
     /// <param name="name">The name of the member to mute or unmute.</param>
     /// <param name="before">Called with the new state, if it changes, before the entry is written.</param>
     public RoomAnswer Mute(Mute mute, string name, UnitOfWork work, Action<bool>? before = null)
@@ -267,6 +275,7 @@ public sealed class Conversation : IModeratedThread
     /// <param name="takesPart">
     /// Whether the author of the message replied to still takes part, and so should be notified.
     /// </param>
+    /// <param name="meant">The ids that the author chose where several people share a mentioned name.</param>
     public string[] FindNotifiedMembers(
         Entry message,
         MentionIndex? names,
@@ -296,6 +305,7 @@ public sealed class Conversation : IModeratedThread
         }
     }
 
+    /// <summary>The rule and source under which the message earned points, if it did.</summary>
     (string Rule, string Source)? IModeratedThread.EarnedBy(long seq) => _host.EarnedBy(seq);
 
     void IModeratedThread.Write(UnitOfWork work, Entry entry) => _log.Write(work, entry);

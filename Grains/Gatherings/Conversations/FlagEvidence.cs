@@ -17,15 +17,19 @@ internal static class FlagEvidence
             where gathering = {room} and seq = {seq} and settled is null
             """;
 
-    /// <summary>Deletes the uploads that were kept as evidence. It must run before the flags are deleted.</summary>
+    /// <summary>
+    /// Deletes the uploads that were kept as evidence. They lost their owner when the author removed the message. It
+    /// must run before the flags are deleted.
+    /// </summary>
     public static Sql RemoveUploads(string room, long seq)
     {
-        Sql kept = $"""
+        // A condition on the table media: the kept JSON body names the upload, or the original that it was made from.
+        Sql isEvidence = $"""
             gathering = {room} and owner = {MediaStore.NoOwner} and exists (select 1 from flag f
                 where f.gathering = {room} and f.seq = {seq}
                     and f.kept_body like '%"media":"' || coalesce(media.original, media.id) || '"%')
             """;
-        return MediaStore.Remove(kept);
+        return MediaStore.Remove(isEvidence);
     }
 
     /// <summary>The kept message as it was when reported, or null if the author has not removed it.</summary>

@@ -4,9 +4,10 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Stores when a message was flagged (reported) and which organisation must handle it, but not who flagged it. With
-/// <see cref="FlagsDecided"/> it shows how long reports wait.
+/// <see cref="FlagsDecided"/> it shows how long reports wait. <paramref name="Seq"/> is the message's number in its
+/// room, and "gathering" is the id of any kind of room. Sql.May allows a write to change no row.
 /// </summary>
-/// <param name="ThreadNode">See <see cref="IModeratedThread.ThreadNode"/>.</param>
+/// <param name="ThreadNode">The handling organisation for a comment thread. Empty for a meeting or chat.</param>
 internal sealed record FlagRaised(long Seq, DateTimeOffset At, string ThreadNode = "") : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>

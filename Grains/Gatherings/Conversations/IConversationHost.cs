@@ -20,9 +20,9 @@ public interface IConversationHost
     Entry Complete(Entry message, Actor author) => message;
 
     /// <summary>Adds a new message's side effects, such as points or notifications, to the commit.</summary>
-    /// <param name="meant">See <see cref="Post.Meant"/>.</param>
+    /// <param name="meant">The ids that the author chose where several people share a mentioned name.</param>
     void Posted(UnitOfWork work, Entry message, string[] meant) { }
 
-    /// <inheritdoc cref="IModeratedThread.EarnedBy"/>
+    /// <summary>The rule and source under which the message earned points, for reversing them. Null if none.</summary>
     (string Rule, string Source)? EarnedBy(long seq) => null;
 }

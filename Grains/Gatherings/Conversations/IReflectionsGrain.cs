@@ -8,6 +8,8 @@ namespace Grains.Gatherings;
 public interface IReflectionsGrain : IGrainWithStringKey
 {
     /// <summary>Decides the commands in order, and returns their answers after the commit.</summary>
+    /// <param name="node">The web node (server) that sends them.</param>
+    /// <param name="id">Identifies a retry. With the default, the batch is decided each time it arrives.</param>
     [Alias("submit")]
     Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id = default);
 }
@@ -26,9 +28,9 @@ public enum Worth
     /// <summary>It resembles another reflection, whose author is not revealed.</summary>
     Alike,
 
-    /// <summary>There is too little speech.</summary>
+    /// <summary>It is a voice recording, and too short.</summary>
     Silent,
 
-    /// <summary>Its author earns no points.</summary>
+    /// <summary>Its author's membership carries no right to points, or it was posted in a forum topic.</summary>
     Nothing,
 }

@@ -20,8 +20,9 @@ public interface IModeratedThread
 
 /// <summary>
 /// Decides the moderation commands of a conversation. A member flags (reports) a message; an officer dismisses the
-/// flags or hides the message; its author may appeal, and a different officer restores it or denies the appeal.
-/// Messages are identified by seq, their log sequence number. Writes go into the unit of work, which the grain commits.
+/// flags or hides the message; its author may appeal, and a different officer restores it or denies the appeal. An
+/// overdue appeal is escalated to the organisation above. Messages are identified by seq, their log sequence number.
+/// Writes go into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Moderation(IModeratedThread thread)
 {
@@ -162,7 +163,8 @@ public sealed class Moderation(IModeratedThread thread)
                 : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
-        if (thread.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(work.At, RoomLimits.AppealDays))
+        var appealWindowStart = HubCalendar.Usual.FirstMoment(work.At, daysAgo: RoomLimits.AppealDays);
+        if (thread.Posting.HiddenAt(appeal.Seq) < appealWindowStart)
         {
             return new RoomAnswer(ModerationRefusals.AppealLate);
         }
@@ -218,8 +220,9 @@ public sealed class Moderation(IModeratedThread thread)
                 : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
-        // The officer who hid a message may not review that decision. The exception is the only officer in Hub, who may
-        // restore it or note why the level above upholds the hiding.
+        // Neither the officer who hid the message nor its author may decide the appeal. The exception is an officer of
+        // the top organisation who has nobody else to decide it: they may restore it, or note why the level above
+        // upholds the hiding.
         var isBarred =
             Approval.Bars(decide.Actor, thread.Posting.HiddenBy(decide.Seq), appeal.Member)
             && !Flow.MessageAppeal.IsAlone(decide.Actor, besides: appeal.Member);
@@ -285,7 +288,8 @@ public sealed class Moderation(IModeratedThread thread)
         // Hiding settles an open report. Removal by the author leaves it open, and only deletes flags already decided.
         var isByAuthor = outcome == FlagsSettled.TakenBack;
         var hasOpenReport = Flags.IsOpen(seq);
-        if ((!isByAuthor && hasOpenReport) || (isByAuthor && !hasOpenReport))
+        var settlesFlags = isByAuthor ? !hasOpenReport : hasOpenReport;
+        if (settlesFlags)
         {
             Settle(work, seq, outcome);
         }
@@ -307,6 +311,10 @@ public sealed class Moderation(IModeratedThread thread)
         return work.AuditAndAnswer(entry, action);
     }
 
+    /// <summary>
+    /// Stores the outcome on the flags (FlagsSettled) and its time for statistics (FlagsDecided). TakenBack is the
+    /// outcome for any message that its author removed, whoever decides: it deletes the flags and their evidence.
+    /// </summary>
     private void Settle(UnitOfWork work, long seq, string outcome)
     {
         if (outcome == FlagsSettled.TakenBack && Flags.IsOpen(seq))

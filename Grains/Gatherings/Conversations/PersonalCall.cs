@@ -12,7 +12,10 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
     /// <summary>How often one author can make a member's phone ring in 24 hours, from one room.</summary>
     public const int MaxRings = 3;
 
-    /// <summary>SQL for the sequence number of the message that inbox row <c>i</c> is about, or null.</summary>
+    /// <summary>
+    /// SQL for the sequence number of the message that inbox row <c>i</c> is about, or null. The row's place is the
+    /// room, and its event is "room/seq". This and the next two fragments serve the inbox's queries.
+    /// </summary>
     public static Sql Message =>
         $"case when i.event like i.place || '/%' then cast(substr(i.event, length(i.place) + 2) as bigint) end";
 
@@ -30,11 +33,12 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
 
     RowWrite IRoomWrite.Row(string gathering)
     {
-        var (eventId, node) = ($"{gathering}/{Seq}", RoomId.IsChat(gathering) ? RoomId.NodeOfChat(gathering) : "");
+        var (eventId, chatNode) = ($"{gathering}/{Seq}", RoomId.IsChat(gathering) ? RoomId.NodeOfChat(gathering) : "");
+        // This selects the one member, or nobody if they have left the chat. Outside a chat, chatNode is empty.
         Sql members = $"""
-            select m.id as member from member m where m.id = {Member} and ({node} = '' or exists (
+            select m.id as member from member m where m.id = {Member} and ({chatNode} = '' or exists (
                 select 1 from membership s join node n on n.id = s.node where s.member = m.id and s.until is null
-                    and (n.id = {node} or n.parent = {node})))
+                    and (n.id = {chatNode} or n.parent = {chatNode})))
             """;
         Sql ringAt = $"""
             case when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {Message}

@@ -5,13 +5,16 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Tracks the posting rules (code of conduct) of a meeting or chat, and which members have accepted the current
-/// version. A member cannot post until they have. It decides the commands that publish and accept rules, and adds their
-/// writes to the unit of work, which the grain commits.
+/// version. A member cannot post until they have. The rules are those of the nearest organisation (node) at or above
+/// the room's that has any, and each organisation numbers its own versions. It decides the commands that publish and
+/// accept rules, and adds their writes to the unit of work, which the grain commits.
 /// </summary>
 public sealed class PostingConsents(EntryLog log)
 {
     private readonly HashSet<(string Node, int Version, string Member)> _consents = [];
+    /// <summary>Only seeds the log at the opening. From then on, the log has the rules in force.</summary>
     private PostingRules? _storedRules;
+    /// <summary>The latest version that the room's own organisation has published, or 0.</summary>
     private int _ownVersion;
 
     /// <summary>Loads the stored rules and consents.</summary>

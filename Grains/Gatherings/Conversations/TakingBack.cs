@@ -59,7 +59,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
             work.Add(SqlWrite.May(statement));
         }
 
-        var entry = moderation.CreateHiddenEntry(work, command.Seq, message.Author, "", FlagsSettled.TakenBack);
+        var entry = moderation.CreateHiddenEntry(work, command.Seq, message.Author, reason: "", FlagsSettled.TakenBack);
         log.Write(work, entry with { TakenBack = how });
         return Done with { Seq = entry.Seq, At = work.At };
     }
@@ -72,36 +72,38 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
     private IEnumerable<Sql> Erase(long seq, PostedMessage message, TakenBack how)
     {
         var blank = new Entry(seq, EntryKind.Message, message.At, AuthorName: message.Name);
-        // Keep the @everyone result, because a removed one still counts towards the limit.
+        // Keep whether the message notified @everyone, because it still counts towards the daily limit on doing so.
         var marker = EntryBody.Write(blank with { TakenBack = how, ToAll = message.ToAll });
-        Sql text = $"update message set body = {marker} where gathering = {log.Id} and seq = {seq}";
+        Sql eraseText = $"update message set body = {marker} where gathering = {log.Id} and seq = {seq}";
         var isReported = moderation.Flags.IsOpen(seq);
         if (isReported)
         {
             yield return FlagEvidence.Keep(log.Id, seq);
         }
 
-        yield return text;
+        yield return eraseText;
         yield return SearchUpdates.Erase(log.Id, seq, message.At);
 
-        Sql edits = $"""
+        Sql eraseEdits = $"""
             update message set body = {EntryBody.Write(blank)}
             where gathering = {log.Id} and target = {seq} and kind = 'Edited'
             """;
-        yield return edits;
+        yield return eraseEdits;
 
         foreach (var excerpt in message.Excerpts.Distinct())
         {
-            Sql quotes = $"""
+            // Cut the quote's JSON field out of the body of each reply.
+            Sql eraseQuotes = $"""
                 update message set body = replace(body, {EntryBody.Field(new Quote(message.Name, excerpt))}, '')
                 where gathering = {log.Id} and target = {seq} and kind = 'Message'
                 """;
-            yield return quotes;
+            yield return eraseQuotes;
         }
 
         foreach (var upload in message.Uploads)
         {
             Sql files = $"gathering = {log.Id} and (id = {upload} or original = {upload})";
+            // The uploads of a reported message stay as evidence, but no longer belong to the author.
             yield return isReported ? MediaStore.Disown(files) : MediaStore.Remove(files);
         }
     }

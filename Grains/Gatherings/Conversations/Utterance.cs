@@ -4,6 +4,10 @@ namespace Grains.Gatherings;
 /// The content that a sender supplied for a log entry, used to tell an exact retry from a reused client id (idempotency
 /// key). Only its hash code is kept, in memory, so erased text leaves no stored fingerprint.
 /// </summary>
+/// <param name="Target">The sequence number of the message that it replies to or edits.</param>
+/// <param name="Until">For a pinned notice, its end in Unix milliseconds. An entry stores that as its Value.</param>
+/// <param name="GoodDeed">The author labelled it as a good deed (好人好事).</param>
+/// <param name="Meant">The ids that the author chose where several people share a mentioned name.</param>
 public readonly record struct Utterance(
     EntryKind Kind,
     string Text,

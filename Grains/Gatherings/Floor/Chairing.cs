@@ -17,7 +17,7 @@ public sealed class Chairing(Room room)
     /// </summary>
     public bool IsVacant { get; set; }
 
-    /// <summary>Whether anybody who may chair has attended.</summary>
+    /// <summary>Whether anybody who may chair has attended. It need not be <see cref="Chair"/>.</summary>
     public bool WasChaired => room.Terms.Chaired;
 
     public bool MayChair(Actor actor) => RosterScope.MayChair(room.Info, actor);
@@ -40,6 +40,7 @@ public sealed class Chairing(Room room)
     {
         if (!MayChair(pass.Actor) || !MayChair(pass.To))
         {
+            // Both people need the right to chair this kind of meeting.
             return Refuse(AgendaRefusals.ChairNamed);
         }
 
@@ -48,6 +49,7 @@ public sealed class Chairing(Room room)
             return Done with { At = work.At };
         }
 
+        // Only the chair or the secretary can pass the role on, unless its holder has been away for some minutes.
         if (!IsChair(pass.Actor) && !Rights.IsSecretary(pass.Actor, room.Info.Node) && !ChairIsGone(work.At))
         {
             return Refuse(AgendaRefusals.ChairHere);
@@ -70,17 +72,17 @@ public sealed class Chairing(Room room)
         return Done with { At = work.At };
     }
 
-    public RoomAnswer DecideRecorder(NameRecorder name, UnitOfWork work)
+    public RoomAnswer DecideRecorder(NameRecorder appoint, UnitOfWork work)
     {
-        if (AuthorizeChair(name.Actor) is { } refusal)
+        if (AuthorizeChair(appoint.Actor) is { } refusal)
         {
             return Refuse(refusal);
         }
 
-        if (name.Recorder != room.Proceedings.Recorder)
+        if (appoint.Recorder != room.Proceedings.Recorder)
         {
-            room.SetProceedings(work, room.Proceedings with { Recorder = name.Recorder });
-            work.Audit(name.Actor.Member, RoomActions.Recorder, room.Id, name.Recorder?.Member ?? "");
+            room.SetProceedings(work, room.Proceedings with { Recorder = appoint.Recorder });
+            work.Audit(appoint.Actor.Member, RoomActions.Recorder, room.Id, appoint.Recorder?.Member ?? "");
         }
 
         return Done with
@@ -89,7 +91,8 @@ public sealed class Chairing(Room room)
         };
     }
 
-    // Being marked on site does not keep the chair, because nobody can run a vote without a device.
+    // Only a connected device counts as being here. Being marked on site does not, because nobody can run a vote
+    // without a device.
     public bool ChairIsGone(DateTimeOffset now)
     {
         var chair = room.Attendance.Find(Chair.Member);
@@ -109,13 +112,15 @@ public sealed class Chairing(Room room)
     /// <summary>Records that the meeting has a chair, once somebody who may chair gives an officer's command or enters other than as an observer.</summary>
     public void NoteChaired(RoomCommand command, UnitOfWork work)
     {
-        if (
-            room.IsOpen
-            && !room.Terms.Chaired
-            && command is Enter { IsProgram: false } or IOfficerCommand
-            && MayChair(command.Actor)
-            && (command is IOfficerCommand || room.Attendance.Find(command.Actor.Member) is { SitsIn: false })
-        )
+        if (!room.IsOpen || room.Terms.Chaired)
+        {
+            return;
+        }
+
+        // A program that reads with its owner's API token does not attend.
+        var entersToTakePart =
+            command is Enter { IsProgram: false } && room.Attendance.Find(command.Actor.Member) is { SitsIn: false };
+        if ((command is IOfficerCommand || entersToTakePart) && MayChair(command.Actor))
         {
             room.SetTerms(work, room.Terms with { Chaired = true });
         }

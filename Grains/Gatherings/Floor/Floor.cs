@@ -26,6 +26,7 @@ public sealed class Floor(Room room)
             return Refuse(refusal);
         }
 
+        // Order is true for a point of order. The entry's value is how many seconds the member has already spoken.
         var hand = room.Log.Projection.Floor.HandOf(member);
         if (hand?.Order == raise.Order)
         {
@@ -53,7 +54,10 @@ public sealed class Floor(Room room)
     public RoomAnswer DecideLower(LowerHand lower, UnitOfWork work)
     {
         var isOwnHand = lower.Member.Length == 0 || lower.Member == lower.Actor.Member;
-        if (isOwnHand ? !room.IsVisibleTo(lower.Actor) : !room.IsOfficer(lower.Actor))
+
+        // RefuseNonOfficer answers "not found" to somebody who may not see the meeting.
+        var mayLower = isOwnHand ? room.IsVisibleTo(lower.Actor) : room.IsOfficer(lower.Actor);
+        if (!mayLower)
         {
             return room.RefuseNonOfficer(lower.Actor);
         }
@@ -81,7 +85,8 @@ public sealed class Floor(Room room)
             return Invite(give, work);
         }
 
-        // Without a named member, take the first in the queue who is inside, preferring those who have not lost their connection.
+        // Without a named member, take the first in the queue who is inside, preferring those who have not lost their
+        // connection (IsInGrace; false sorts first).
         var hand =
             give.Member.Length > 0
                 ? room.Log.Projection.Floor.HandOf(give.Member)
@@ -111,6 +116,7 @@ public sealed class Floor(Room room)
 
     private RoomAnswer Give(GiveFloor give, string member, string name, UnitOfWork work)
     {
+        // Clients count down by the system clock, so add its offset from the room's own clock (ClockSet).
         long? until =
             room.Log.Projection.Floor.Seconds > 0
                 ? (work.At + room.Terms.ClockSet).AddSeconds(room.Log.Projection.Floor.Seconds).ToUnixTimeMilliseconds()
@@ -186,6 +192,7 @@ public sealed class Floor(Room room)
         return room.Log.WriteAudited(work, entry, pause.On ? FloorActions.Pause : FloorActions.Resume);
     }
 
+    /// <summary>Sets the time limit of a turn, and whether those who have spoken least come first (Fair).</summary>
     public RoomAnswer DecideFloorRules(SetFloorRules rules, UnitOfWork work)
     {
         if (rules.Seconds is < 0 or > RoomLimits.MaxFloorSeconds)

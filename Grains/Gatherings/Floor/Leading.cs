@@ -17,12 +17,14 @@ public sealed class Leading(Room room)
         if (entry.Kind == EntryKind.SummonedAgain)
         {
             _lastSummonedAgainAt = entry.At;
+            // This only notes when they were reminded. Null stands for everybody who is absent.
             room.Attendance.Remind(member: null, entry.At);
         }
     }
 
     public RoomAnswer DecideMute(Mute mute, UnitOfWork work)
     {
+        // Only somebody with a line on the roster can be muted.
         if (room.Attendance.Find(mute.Member) is not { Line: not null } who)
         {
             return Refuse(CommonRefusals.NotFound);
@@ -51,11 +53,15 @@ public sealed class Leading(Room room)
             ? Refuse(OutsideTree.IsOutside(room.Info.NodePath) ? VirtualRefusals.LeaderOnly : refusal)
             : room.Conversation.Rules.Publish(set, room.Info.Node, work);
 
-    public RoomAnswer JudgeAppeal(DecideAppeal decide, UnitOfWork work) =>
-        room.Conversation.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null }
-        && Rights.AuthorizeSuperior(decide.Actor, room.Info.NodePath) is not null
+    public RoomAnswer JudgeAppeal(DecideAppeal decide, UnitOfWork work)
+    {
+        var moderation = room.Conversation.Moderation;
+        var awaitsLevelAbove = moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null };
+        var isFromAbove = Rights.AuthorizeSuperior(decide.Actor, room.Info.NodePath) is null;
+        return awaitsLevelAbove && !isFromAbove
             ? Refuse(ModerationRefusals.AppealAbove)
-            : room.Conversation.Moderation.JudgeAppeal(decide, work);
+            : moderation.JudgeAppeal(decide, work);
+    }
 
     public RoomAnswer DecideDecision(Decide decide, UnitOfWork work)
     {
@@ -106,6 +112,7 @@ public sealed class Leading(Room room)
             return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
+        // Call writes the inbox notifications, and the news reaches the members' open pages.
         work.Add(new Call(work.At));
         work.News.Add(("again", toRemind));
         return room.Log.WriteAudited(
@@ -136,6 +143,7 @@ public sealed class Leading(Room room)
         room.Attendance.Remind(who.Member, work.At);
         room.Attendance.MarkChanged(who.Member);
         work.Add(new Call(work.At, who.Member));
+        // An individual reminder has no log entry, so its time is stored on the roster.
         work.Add(new Reminder(who.Member, work.At));
         work.News.Add(("again", [who.Member]));
         work.Audit(remind.Actor.Member, RoomActions.Remind, room.Info.Id, who.Member);

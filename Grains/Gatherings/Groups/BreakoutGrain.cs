@@ -33,7 +33,8 @@ public interface IBreakoutGrain : IRoomGrain
 
 /// <summary>
 /// Runs the commands of a <see cref="GroupRoom"/> in turns: it decides a batch, commits it, and pushes the new entries
-/// to the relays on the web nodes.
+/// to the relays on the web nodes (the parameter "node"). <see cref="Turn"/> calls Load, and then Begin, Seal and
+/// Publish for each change. Seal also closes microphones whose owners may no longer speak.
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
 internal sealed class BreakoutGrain(
@@ -53,7 +54,7 @@ internal sealed class BreakoutGrain(
     private OpenMicrophones? _pushedMicrophones;
     private DateTimeOffset _refreshedAt;
 
-    /// <summary>The row as it was loaded, kept until a turn has applied it to the room.</summary>
+    /// <summary>The loaded row, until a turn applies it. That may write log entries, which Load cannot do.</summary>
     private BreakoutRow? _unappliedRow;
 
     private string Id => this.GetPrimaryKeyString();
@@ -91,6 +92,7 @@ internal sealed class BreakoutGrain(
         return room.Log.ToSnapshot(room.Info);
     }
 
+    /// <summary>Reloads if the organisation has moved in the tree, because other officers are then above it.</summary>
     public Task Moved(string path) => Turn.State?.Info.NodePath == path ? Task.CompletedTask : Turn.Reload();
 
     public Task Unsubscribe(string node)
@@ -132,13 +134,13 @@ internal sealed class BreakoutGrain(
     {
         if (
             await (takesFence ? breakouts.TakeOwnership(Id, cancellation) : breakouts.Running(Id)) is not { } row
-            || await gatherings.Find(row.Gathering, cancellation) is not { Info: var hall }
+            || await gatherings.Find(row.Gathering, cancellation) is not { Info: var meeting }
         )
         {
             return null;
         }
 
-        var room = new GroupRoom(row, hall, _devices, options.Value);
+        var room = new GroupRoom(row, meeting, _devices, options.Value);
         if (row.Head > 0)
         {
             await store.Replay(Id, 0, row.Head, room.Log.Load, cancellation);
@@ -167,6 +169,7 @@ internal sealed class BreakoutGrain(
         if (work.IsTick || work.Entries.Count > 0 || state.Microphones.State.Snapshot != _pushedMicrophones)
         {
             _pushedMicrophones = state.Microphones.State.Snapshot;
+            // Gone makes the web nodes remove those who were moved to another group.
             _relays.Publish(state.Log.ToFrame(work) with { Microphones = _pushedMicrophones, Gone = state.MovedOut });
         }
 
@@ -203,7 +206,9 @@ internal sealed class BreakoutGrain(
         return room.Decide;
     }
 
-    /// <summary>Reads which speakers are physically in the hall, whose devices do not play their sound.</summary>
+    /// <summary>
+    /// Reads which speakers are on site (现场). Devices that are on site too do not play their sound.
+    /// </summary>
     private async Task LocateSpeakers(GroupRoom room, IEnumerable<string> newcomers)
     {
         string[] speakers = [.. room.Microphones.State.Owners, .. newcomers];

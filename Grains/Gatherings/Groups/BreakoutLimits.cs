@@ -10,6 +10,7 @@ namespace Grains.Gatherings;
 public static class BreakoutLimits
 {
     public const int MaxGroups = 1_000;
+    /// <summary>The size of one group: the largest room in which anybody may open a microphone.</summary>
     public const int MaxPeople = VoiceLimits.MaxFreeRoom;
     public const int MaxMinutes = 120;
     public const int SummaryCodePoints = 2_000;
@@ -31,6 +32,9 @@ public sealed record GroupSeat(string Member, string Name, bool Muted = false)
 
 /// <summary>A row of the table <c>breakout</c>.</summary>
 /// <param name="Seats">JSON of <see cref="GroupSeat"/>s.</param>
+/// <param name="Unit">The id of the branch or Party group that it was formed from, if any.</param>
+/// <param name="Head">The sequence number of the last entry of its log, committed at AliveAt.</param>
+/// <param name="Fence">A counter that each load raises, so that older activations cannot commit.</param>
 [method: ExplicitConstructor]
 internal sealed record BreakoutRow(
     string Id,
@@ -51,7 +55,7 @@ internal sealed record BreakoutRow(
     public bool HasSeat(string member) => Array.Exists(GroupSeat.Read(Seats), seat => seat.Member == member);
 
     /// <summary>
-    /// Describes the group as a gathering, because the protocol sends that description for every room.
+    /// Describes the group as a gathering, as the protocol requires. Type and times are placeholders.
     /// </summary>
     public GatheringInfo InfoIn(GatheringInfo hall) =>
         new(
@@ -61,18 +65,19 @@ internal sealed record BreakoutRow(
             hall.NodeName,
             Subtree: false,
             GatheringType.Flash,
-            Name,
+            Topic: Name,
             Activists: false,
-            "",
-            "",
-            AliveAt,
-            AliveAt
+            Summoner: "",
+            SummonerName: "",
+            OpensAt: AliveAt,
+            SummonedAt: AliveAt
         );
 }
 
 /// <summary>One split of a hall, with its groups in order.</summary>
 public sealed record GroupRound(string Question, bool Ended, GroupLine[] Groups);
 
+/// <summary>One group in the list of a split, with its number of members.</summary>
 /// <param name="Summary">The group's summary; absent until it is handed in or the groups have ended.</param>
 public sealed record GroupLine(string Id, string Name, int People, string? Summary);
 

@@ -6,6 +6,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
 {
+    // Appending '' to the author changes no result. It only keeps the query off an index on that column.
     public IEnumerable<MyDataPart> Parts =>
         [
             new(
@@ -39,7 +40,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
                 )),
         ];
 
-    /// <summary>Null unless it is a group of this gathering.</summary>
+    /// <summary>One group's name, size and summary. Null unless it is a group of this gathering.</summary>
     public async Task<GroupLine?> Line(string gathering, string id) =>
         await Read(id) is { } row && row.Gathering == gathering ? LineOf(row) : null;
 
@@ -140,13 +141,15 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     internal async Task<Dictionary<string, SplitUnit>> Units(GatheringInfo info, SplitBy splitBy, string[]? only = null)
     {
         Sql some = only is null ? $"" : Among(only);
+        var byBranch = splitBy == SplitBy.Branch;
+
+        // Each member's first row wins: a membership within the meeting's organisation, and 'Card' before 'Home'.
         var rows = await database.Query<(string Member, string Id, string Name)>(
             $"""
             select s.member, u.id, u.name from roster_line r
             join membership s on s.member = r.member and s.until is null and s.kind in ('Card', 'Home')
             join node n on n.id = s.node
-            join node u on u.id = case when {splitBy
-                == SplitBy.Branch} = 1 and n.kind = 'Group' then n.parent else n.id end
+            join node u on u.id = case when {byBranch} = 1 and n.kind = 'Group' then n.parent else n.id end
             where r.gathering = {info.Id} {some}
             order by case when substr(n.path, 1, length({info.NodePath})) = {info.NodePath} then 0 else 1 end, s.kind
             """
@@ -157,6 +160,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
         static Sql Among(string[] members) => $"and r.member in {members}";
     }
 
+    /// <summary>Empties the groups' logs (head is the last entry's number) and member lists. Summaries stay.</summary>
     public static Sql[] Erase(string gathering)
     {
         Sql groups = $"select id from breakout where gathering = {gathering}";

@@ -5,13 +5,14 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The in-memory state and the rules of one breakout group: a conversation, microphones and a written summary. Its
 /// members take part, and those who may chair the meeting can visit, which is announced to the group. Attendance and
-/// moderation stay with the main gathering, called the hall.
+/// moderation stay with the main gathering, called the hall. A member is "seated" if assigned to this group, and
+/// "inside" once they have entered. A visitor is "announced" by being listed among the Observers.
 /// </summary>
 internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 {
     /// <summary>
-    /// A page that loses its seat tries to enter again. For an officer who was just moved to another group, that must
-    /// not count as a visit.
+    /// A page that is removed from a room tries to enter again. For an officer who was just moved to another group,
+    /// that must not count as a visit.
     /// </summary>
     private static readonly TimeSpan NoVisitAfterMove = TimeSpan.FromSeconds(5);
 
@@ -32,8 +33,9 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
     {
         (_hall, _devices, _seats) = (hall, devices, GroupSeat.Read(row.Seats));
         Info = row.InfoIn(hall);
-        // A group is open from the start, and the meeting ends it.
-        var empty = new RoomState(0, GatheringState.Open, row.AliveAt.AddYears(1), 0, [], [], [])
+        // A group is open from the start, and the meeting ends it, so its own closing time is never reached.
+        var never = row.AliveAt.AddYears(1);
+        var empty = new RoomState(Head: 0, GatheringState.Open, never, SlowSeconds: 0, [], [], [])
         {
             Proceedings = Proceedings.None with { Voice = VoiceMode.Free, Group = new GroupState(People) },
         };
@@ -102,6 +104,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
 
         var before = People;
         Reseat(GroupSeat.Read(row.Seats), work.At);
+        // After a reload, the seats are up to date but the list in the log may not be, so compare with both.
         if (!People.SequenceEqual(before) || !People.SequenceEqual(Proceedings.Group!.People))
         {
             var visitors = Array.FindAll(Proceedings.Observers, visitor => !IsSeated(visitor.Member));
@@ -117,6 +120,10 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         }
     }
 
+    /// <summary>
+    /// NotOut means that the group has ended, Caller that only its members may call the chair, and NotHere that groups
+    /// lack this command. Passing the command to Refuse adds a post's client id to the answer.
+    /// </summary>
     public RoomAnswer Decide(RoomCommand command, UnitOfWork work) =>
         command switch
         {
@@ -281,7 +288,7 @@ internal sealed class GroupRoom : IConversationHost, IMicrophoneHost
         IsSeated(actor.Member)
         || (MayVisit(actor) && !(_movedOut.TryGetValue(actor.Member, out var at) && now - at < NoVisitAfterMove));
 
-    // A guest's page holds no connection.
+    // A guest's page holds no connection, so a guest who is assigned to this group always counts as inside.
     private bool IsOwnGuest(string member) => Guests.IsGuest(member) && IsSeated(member);
 
     private bool MayVisit(Actor actor) => RosterScope.MayChair(_hall, actor);

@@ -9,6 +9,11 @@ internal sealed class GroupSummary(GroupRoom room)
 {
     private DateTimeOffset? _writtenAt;
 
+    /// <summary>
+    /// Takes a step: Write claims the summary, Pause frees it, and HandIn also shows it to the chair. A null text keeps
+    /// the current one. If somebody else wrote last, the member must first claim the summary without a text, which
+    /// fails while the other is still writing.
+    /// </summary>
     public RoomAnswer Write(WriteSummary write, UnitOfWork work)
     {
         var group = room.Proceedings.Group!;
@@ -52,6 +57,7 @@ internal sealed class GroupSummary(GroupRoom room)
     /// <summary>Frees the summary if its writer was moved to another group.</summary>
     public void ReleaseMovedWriter(UnitOfWork work)
     {
+        // Seated means assigned to this group, whether or not they have entered its room (inside).
         if (room.Proceedings.Group is { IsWriting: true, Writer: { } writer } group && !room.IsSeated(writer.Member))
         {
             room.SetProceedings(work, room.Proceedings with { Group = group with { IsWriting = false } });

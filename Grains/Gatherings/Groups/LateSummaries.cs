@@ -34,13 +34,17 @@ public sealed class LateSummaries(Room room)
         }
 
         var text = write.Text is null ? row.Summary : PlainText.Clean(write.Text, lines: true);
+        // Replaces is the text that the writer started from. Write and Pause without a text have nothing to check, and
+        // HandIn stores no flag, because an ended group's summary is shown anyway.
         var isStale = write.Replaces is not null && PlainText.Clean(write.Replaces, lines: true) != row.Summary;
-        var refusal =
-            room.Log.Projection.IsMuted(member) ? PostRefusals.Muted
-            : write is { Text: null, Step: not SummaryStep.HandIn } ? null
-            : PlainText.CodePoints(text) is 0 or > BreakoutLimits.SummaryCodePoints ? GroupRefusals.SummaryLength
-            : isStale && text != row.Summary ? GroupRefusals.SummaryChanged
-            : null;
+        var refusal = write switch
+        {
+            _ when room.Log.Projection.IsMuted(member) => PostRefusals.Muted,
+            { Text: null, Step: not SummaryStep.HandIn } => null,
+            _ when PlainText.CodePoints(text) is 0 or > BreakoutLimits.SummaryCodePoints => GroupRefusals.SummaryLength,
+            _ when isStale && text != row.Summary => GroupRefusals.SummaryChanged,
+            _ => null,
+        };
         if (refusal is not null)
         {
             return Refuse(refusal);

@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// Splits a gathering (the hall) into breakout groups, assigns and moves people, and calls them back. Each group then
 /// runs in a grain of its own. Everybody keeps their seat in the hall while they are in a group, so their attendance is
-/// not interrupted.
+/// not interrupted. A SqlWrite.Must fails the commit if it changes no row; a SqlWrite.May does not.
 /// </summary>
 public sealed class Splitting(Room room)
 {
@@ -68,6 +68,7 @@ public sealed class Splitting(Room room)
             return refusal;
         }
 
+        // A split is identified by the log's next sequence number, called its round.
         var round = work.NextSeq;
         Groups = new GroupsState();
         foreach (var (nth, group) in groups.Index())
@@ -124,6 +125,7 @@ public sealed class Splitting(Room room)
         };
     }
 
+    /// <summary>Moves a member. The answer names the group that they left, so that the caller can refresh it.</summary>
     public RoomAnswer DecideMove(MoveToGroup move, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(move.Actor) is { } notChair)
@@ -164,6 +166,7 @@ public sealed class Splitting(Room room)
         return Done with { At = work.At, Group = from };
     }
 
+    /// <summary>Ends the groups now or, given a time, extends them until then. An earlier time is ignored.</summary>
     public RoomAnswer DecideEndGroups(EndGroups end, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(end.Actor) is { } refusal)
@@ -208,6 +211,7 @@ public sealed class Splitting(Room room)
             new Post(announcement.Actor, announcement.ClientId, announcement.Text, null, null),
             work
         );
+        // A retry returns its first sequence number, and must not replace a newer announcement.
         if (posted.Refusal is null && posted.Seq > (split.Notice ?? split.Round))
         {
             room.SetProceedings(work, room.Proceedings with { Split = split with { Notice = posted.Seq } });
@@ -277,5 +281,6 @@ public sealed class Splitting(Room room)
 
     private GroupSeat SeatOf(Attendee who) => new(who.Member, who.Name, room.Log.Projection.IsMuted(who.Member));
 
+    /// <summary>The turn's time by the system clock, which is ClockSet ahead of the room's own clock.</summary>
     private long WallTime(UnitOfWork work) => (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
 }

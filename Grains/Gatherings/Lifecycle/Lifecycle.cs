@@ -6,7 +6,9 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a <see cref="Room"/> that opens, extends and closes the meeting, and stores its signed minutes. Each
-/// method changes the room in memory, and adds what must be stored to the turn's <see cref="UnitOfWork"/>.
+/// method changes the room in memory, and adds what must be stored to the turn's <see cref="UnitOfWork"/>. News goes to
+/// members' open pages (null: all who are invited). GatheringTouched has the branch's meeting duties recounted. EndsAt
+/// and work.At are in the room's own time, and ClosesAt in system time, which is ClockSet ahead.
 /// </summary>
 public sealed class Lifecycle(Room room)
 {
@@ -34,7 +36,7 @@ public sealed class Lifecycle(Room room)
         room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Opened, work.At));
         room.Conversation.Rules.LogCurrentRules(work);
         room.Agenda.ShowMaterial(work);
-        // Notify nobody if the planned end has already passed.
+        // Call notifies the roster to come. Notify nobody if the planned end has already passed.
         if (work.At < plannedEnd)
         {
             work.Add(new Call(work.At));
@@ -89,7 +91,9 @@ public sealed class Lifecycle(Room room)
         room.Rounds.OnTick(work);
         room.Splitting.EndGroupsIfDue(work);
         new Voting(room, work).OnTick(room.Overtime.OvertimeBegins);
-        var endedInOutage = room.Outage.TakeEndInOutage();
+        // The meeting was not held if an outage took all its time, or if no chair came. Otherwise it closes at its end,
+        // unless a vote or a round of opinions is running or another vote is expected.
+        var endTimeInOutage = room.Outage.TakeEndInOutage();
         if (room.Outage.LostTheMeeting || room.Planning.LacksChair(work.At))
         {
             room.Planning.EndAsNotHeld(work);
@@ -101,7 +105,7 @@ public sealed class Lifecycle(Room room)
             && !room.Overtime.AwaitsNextVote(work.At)
         )
         {
-            CloseRoom(work, actor: null, endedInOutage);
+            CloseRoom(work, actor: null, endTimeInOutage);
         }
         else if (
             !_hasWarnedOfEnd
@@ -115,7 +119,8 @@ public sealed class Lifecycle(Room room)
 
     public RoomAnswer DecideExtend(Extend extend, UnitOfWork work)
     {
-        // If the meeting is already past its end, the extension counts from now.
+        // If the meeting is already past its end, the extension counts from now. The entry below sets ClosesAt. The
+        // clamp only keeps the sum from overflowing before the minutes are checked.
         var from = work.At > room.EndsAt ? work.At + room.Terms.ClockSet : room.Terms.ClosesAt;
         var longest = room.Overtime.RunningElection is null ? room.Info.Type.MaxLength() : RoomLimits.WholeDay;
         var until = from + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
@@ -160,6 +165,7 @@ public sealed class Lifecycle(Room room)
     public void SignMinutes(UnitOfWork work, MinutesVersion signed)
     {
         work.Add(Minutes = signed);
+        // The signer confirms which kind of meeting it was, and which year's duties it served.
         if (signed.Body.Record?.Served is { } served)
         {
             room.Info = room.Info with { Type = served.Kind, ForYear = served.ForYear };
@@ -182,7 +188,7 @@ public sealed class Lifecycle(Room room)
     }
 
     /// <summary>Stops all that runs in the room, writes the closing entry, and marks everybody as gone.</summary>
-    public void EndLog(UnitOfWork work, Actor? actor, DateTimeOffset? endedInOutage = null)
+    public void EndLog(UnitOfWork work, Actor? actor, DateTimeOffset? endTimeInOutage = null)
     {
         room.Splitting.CallGroupsBack(work);
         room.Recording.StopRecording(work, RecordingState.Off);
@@ -197,7 +203,7 @@ public sealed class Lifecycle(Room room)
         }
 
         room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Closed, work.At, actor?.Member));
-        foreach (var mark in room.Attendance.EndAll(endedInOutage ?? work.At))
+        foreach (var mark in room.Attendance.EndAll(endTimeInOutage ?? work.At))
         {
             work.Add(mark);
         }
@@ -211,17 +217,18 @@ public sealed class Lifecycle(Room room)
         }
     }
 
-    private void CloseRoom(UnitOfWork work, Actor? actor, DateTimeOffset? endedInOutage = null)
+    private void CloseRoom(UnitOfWork work, Actor? actor, DateTimeOffset? endTimeInOutage = null)
     {
-        EndLog(work, actor, endedInOutage);
+        EndLog(work, actor, endTimeInOutage);
         if (room.Info.Trial)
         {
             EndTrial(work);
             return;
         }
 
-        room.SetTerms(work, room.Terms with { State = GatheringState.Closed, ClosedAt = endedInOutage ?? work.At });
+        room.SetTerms(work, room.Terms with { State = GatheringState.Closed, ClosedAt = endTimeInOutage ?? work.At });
         work.Add(Minutes = MinutesDraft.Create(room));
+        // Flag on the roster who has never signed in, and whose office or membership ended during the meeting.
         work.Add(new NotJoined());
         LapsedPlaces.Mark(room.Info, work);
         work.Add(new GatheringTouched());

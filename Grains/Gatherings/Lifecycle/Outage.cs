@@ -31,15 +31,18 @@ public sealed class Outage(Room room)
     {
         room.Rounds.NoteOutage(until - from);
         // People on site can continue without Hub, so their meeting ends as planned. If anybody was online, it ends
-        // when the outage began, so that they are not marked as leaving early.
-        var isCutOff = room.Attendance.People.Any(static who => who is { Inside: true, OnSite: false });
+        // when the outage began, so that they are not marked as leaving early. It never ends before the last sign of
+        // life: the last commit, or the last time (LastMarkAt) that anybody came or went.
+        var wasAnybodyOnline = room.Attendance.People.Any(static who => who is { Inside: true, OnSite: false });
         var lastAlive = room.Attendance.People.Select(static who => who.LastMarkAt).Append(from).Max();
-        var effectiveEnd = isCutOff || lastAlive > room.EndsAt ? lastAlive : room.EndsAt;
+        var effectiveEnd = wasAnybodyOnline || lastAlive > room.EndsAt ? lastAlive : room.EndsAt;
         _endedInOutage = until > room.EndsAt ? effectiveEnd : null;
+        var wasDownThroughout = until >= room.EndsAt && from - room.Terms.OpenedAt < TimeToArrive;
+
+        // A trial (practice run) ends as not held anyway. The other tests say that nothing has happened yet.
         LostTheMeeting =
             !room.Info.Trial
-            && until >= room.EndsAt
-            && from - room.Terms.OpenedAt < TimeToArrive
+            && wasDownThroughout
             && room.Decisions.Count == 0
             && room.Votes.All.Length == 0
             && room.Attendance.People.All(who =>

@@ -19,13 +19,14 @@ public static class ReopenRules
             _ when !PlanRules.MayLead(info, actor) => RightRefusals.OfficerOnly,
             { Voided: true } => VoidRefusals.IsVoid,
             { State: GatheringState.Signed } => ReopenRefusals.Signed,
+            // The refusal says that only a meeting which was held in Hub, and has ended, can be reopened.
             _ when terms.State != GatheringState.Closed || isEnteredLate => ReopenRefusals.NotEnded,
             _ => now > Until(terms) ? ReopenRefusals.TooLate : null,
         };
 
     /// <summary>
-    /// Returns the deadline for reopening by the system clock. ClosedAt is in the room's own time, so the offset is
-    /// added.
+    /// Returns the deadline for reopening, by the system clock. ClosedAt is by the room's own clock, which ignores any
+    /// setting of the system clock during the meeting. ClockSet is how far the system clock is ahead of it.
     /// </summary>
     public static DateTimeOffset? Until(GatheringTerms terms) => terms.ClosedAt + terms.ClockSet + Within;
 }

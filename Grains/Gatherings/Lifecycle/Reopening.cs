@@ -20,11 +20,16 @@ public sealed class Reopening(Room room)
     /// </summary>
     public static bool IsReopening(Entry entry) => entry is { Kind: EntryKind.Opened, Author: not null };
 
-    /// <summary>Points awarded at the first close are kept, because people may have left when it closed.</summary>
+    /// <summary>
+    /// Opens the meeting again, resumes the stays of those on site, and announces it to everybody invited. Points
+    /// awarded at the first close are kept, because people may have left when it closed.
+    /// </summary>
     public void Reopen(Actor actor, UnitOfWork work)
     {
         var closesAt =
             room.Terms.ClosesAt > work.At + MinRemainingTime ? room.Terms.ClosesAt : work.At + MinRemainingTime;
+        // The room's clock restarts at the system time, so its offset (ClockSet) is zero. Chaired keeps the meeting
+        // from ending as "not held" for lack of a chair.
         room.SetTerms(
             work,
             room.Terms with
@@ -39,7 +44,8 @@ public sealed class Reopening(Room room)
         room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Extended, work.At, Value: closesAt.Ms()));
         foreach (var who in room.Attendance.People.Where(static who => who.OnSite).ToList())
         {
-            // The attendance may have been corrected since the close to say that this person was never there.
+            // The attendance may have been corrected since the close to say that this person was never there. The close
+            // ended every stay, so begin a new one, or else clear the roster's on-site flag (OnSiteMark).
             var wasThere = who.Presence == Presence.Present;
             if (room.Attendance.SetOnSite(who, wasThere, work.At) is { } mark)
             {
@@ -52,10 +58,11 @@ public sealed class Reopening(Room room)
             }
         }
 
-        // The next close writes the draft minutes and these roster flags again.
+        // The next close writes the draft minutes and these roster flags (never signed in, lost their place) again.
         room.Lifecycle.Minutes = null;
         work.Add(SqlWrite.May($"delete from minutes where gathering = {room.Id} and signed_at is null"));
         work.Add(SqlWrite.May($"update roster_line set not_joined = 0, lapsed = 0 where gathering = {room.Id}"));
+        // Have the branch's meeting duties recounted.
         work.Add(new GatheringTouched());
         work.Audit(actor.Member, RoomActions.Reopen, room.Id);
         work.News.Add(("opened", null));

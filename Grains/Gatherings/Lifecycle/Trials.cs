@@ -9,9 +9,9 @@ namespace Grains.Gatherings;
 public static class Trials
 {
     /// <summary>
-    /// Refuses a trial unless it is a plain flash gathering that starts now, because nothing may outlast a trial. A
-    /// vote changes members' status. An SMS, an emergency call at night, and a summons of a virtual branch or life
-    /// group are each counted against a limit or recorded.
+    /// Refuses a trial unless it is a flash gathering (闪聚, a kind without votes) that starts now and belongs to no
+    /// activity, because nothing may outlast a trial. An SMS, an emergency call at night, and a summons outside the
+    /// organisation tree (in a virtual branch or life group) are each counted against a limit or recorded.
     /// </summary>
     public static Refusal? Validate(GatheringInfo info) =>
         info switch
@@ -26,7 +26,7 @@ public static class Trials
 
     /// <summary>
     /// Returns the statements that erase everything the room has stored. The rows of its log are blanked instead of
-    /// deleted, because a log must have no gaps.
+    /// deleted, because a log must have no gaps. They become Reactions entries without counts, which readers ignore.
     /// </summary>
     internal static SqlWrite[] Forget(string id) =>
         [
@@ -37,6 +37,7 @@ public static class Trials
                 where gathering = {id}
                 """
             ),
+            // The attempts to reach the members' phones, and the record of who sent the summons.
             SqlWrite.May(DueLines.Forget(id, RosterMembers(id))),
             SqlWrite.May(CommandWrite.ForgetMade(SummonerOf(id), id)),
             SqlWrite.May($"delete from attendance_mark where gathering = {id}"),

@@ -15,10 +15,13 @@ namespace Grains.Gatherings;
 /// <param name="Target">
 /// The sequence number of the entry that this one replies to, hides or otherwise refers to.
 /// </param>
-/// <param name="Subject">The member whom it concerns, such as the one who is muted.</param>
+/// <param name="Subject">
+/// The member whom it concerns, such as the one muted. For posting rules, the organisation.
+/// </param>
 /// <param name="Value">
-/// A number that depends on the kind: until when a chat's notice stays pinned, or the new closing time for
-/// <see cref="EntryKind.Extended"/> (both in Unix milliseconds), or the seconds of slow mode.
+/// A number that depends on the kind (see <see cref="EntryKind"/>). For example: until when a chat's notice stays
+/// pinned, or the new closing time for <see cref="EntryKind.Extended"/> (both in Unix milliseconds), or the seconds of
+/// slow mode.
 /// </param>
 /// <param name="Counters">
 /// For <see cref="EntryKind.Reactions"/>: absolute counts, so that applying them twice changes nothing.
@@ -63,6 +66,7 @@ public sealed record Entry(
     [property: Id(24)] bool GoodDeed = false
 )
 {
+    /// <summary>For <see cref="EntryKind.Proceedings"/>: the whole new agenda, roles, stage and groups.</summary>
     [Id(25)]
     public Proceedings? Proceedings { get; init; }
 
@@ -79,8 +83,8 @@ public sealed record Entry(
     public ToAll? ToAll { get; init; }
 
     /// <summary>
-    /// The ids from <see cref="Post.Meant"/>, kept to compare a retried post with the original. They are not sent to
-    /// readers.
+    /// The ids that the author chose where several people share a mentioned name. They are kept to compare a retried
+    /// post with the original, and are not sent to readers.
     /// </summary>
     [Id(33)]
     public string[]? Meant { get; init; }
@@ -203,7 +207,7 @@ public enum EntryKind
     FloorPaused,
     FloorResumed,
 
-    /// <summary>Sets the speaking time in seconds, and whether those who have spoken least come first.</summary>
+    /// <summary>The value is the speaking time in seconds. With a text, those who spoke least come first.</summary>
     FloorRules,
     Question,
 

@@ -4,7 +4,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The fields of a room's log <see cref="Entry"/> that have no database column of their own. They are stored as JSON in
-/// <c>message.body</c>, so never rename a property.
+/// <c>message.body</c>, so never rename a property. Each is documented on <see cref="Entry"/>. Meant has the ids that
+/// the author chose among namesakes, and Called everybody whom the message mentions or replies to.
 /// </summary>
 public sealed record EntryBody(
     string? AuthorName,
@@ -56,7 +57,10 @@ public sealed record EntryBody(
             StoredJson.Compact.EntryBody
         );
 
-    /// <summary>Returns the JSON fragment that stores the quote in a reply's body, with a leading comma.</summary>
+    /// <summary>
+    /// Returns the JSON fragment that stores the quote in a reply's body, with a leading comma. SQL cuts it out of the
+    /// replies when the quoted message is removed.
+    /// </summary>
     public static string Field(Quote quote) =>
         $",\"quote\":{JsonSerializer.Serialize(quote, StoredJson.Compact.Quote)}";
 

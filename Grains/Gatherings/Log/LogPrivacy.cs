@@ -16,8 +16,9 @@ public static class LogPrivacy
 
     /// <summary>
     /// True unless the gathering <c>g</c> is a criticism meeting that the member may not read. Only those who were in
-    /// the room may, and only if their account cannot have changed hands since. An account that was reset before the
-    /// meeting closed may read it once its owner is confirmed.
+    /// the room may, and only if their account cannot have changed hands since. A reset (an officer issues a new
+    /// sign-in code) casts that doubt until another officer, the witness, confirms who has the account. That restores
+    /// access only if the reset came before the meeting closed.
     /// </summary>
     public static Sql IsReadableBy(string member) =>
         $"""
@@ -30,7 +31,8 @@ public static class LogPrivacy
     /// <summary>
     /// True if the officer may see the flag <c>f</c>, a member's report of the message <c>m</c>. In a criticism meeting
     /// it goes to the officers who were in the room. Other officers get it only if no officer but the message's author
-    /// was there.
+    /// was there. So the SQL denies it only if this officer may not read the log, and somebody else who attended
+    /// (<c>i</c>) holds a moderating post (<c>o</c>) in an organisation (<c>n</c>) at or above the meeting's.
     /// </summary>
     public static Sql FlagReaches(string officer) =>
         $"""
@@ -44,8 +46,9 @@ public static class LogPrivacy
             """;
 
     /// <summary>
-    /// The time after which a reset of the account (<c>code</c>, a row of <see cref="IdentityLock"/>) denies access:
-    /// the member's attendance mark <c>a</c> or, for a reset with a witness, the close of the meeting.
+    /// The time after which a reset denies access: the member's attendance mark <c>a</c> or, once a witness has
+    /// confirmed the reset, the close of the meeting. If it is still open, no such reset is after that time.
+    /// <c>code</c> is the reset's row, an alias that <see cref="IdentityLock.IsInSameHands"/> introduces.
     /// </summary>
     private static Sql InsideSince =>
         $"case when code.witness is null then a.at else coalesce(g.closed_at, code.at) end";

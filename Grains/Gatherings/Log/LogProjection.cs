@@ -90,9 +90,10 @@ public sealed class LogProjection
                     }
                 );
                 RemoveQuotesOf(entry.Target);
-                if (entry is { TakenBack: not null, Target: { } gone } && _bySeq.TryGetValue(gone, out var reply))
+                if (entry is { TakenBack: not null, Target: { } seq } && _bySeq.TryGetValue(seq, out var removed))
                 {
-                    UpdateMessage(reply.Value.Entry.Target, static m => m with { Replies = m.Replies - 1 });
+                    var repliedTo = removed.Value.Entry.Target;
+                    UpdateMessage(repliedTo, static m => m with { Replies = m.Replies - 1 });
                 }
 
                 break;
@@ -103,12 +104,14 @@ public sealed class LogProjection
                 UpdateMessage(entry.Target, static m => m with { Hidden = false, Why = null });
                 break;
             case EntryKind.Edited:
+                // An edit has no text if it was erased or withheld together with its message.
                 UpdateMessage(entry.Target, m => entry.Text is null ? m : m with { Entry = m.Entry.ChangedBy(entry) });
                 break;
             case EntryKind.Reactions:
                 ApplyReactionCounts(entry.Counters ?? []);
                 break;
             case EntryKind.Muted:
+                // In this kind of entry, Text is the muted member's name.
                 _muted[entry.Subject!] = new MutedMember(entry.Subject!, entry.Text ?? "") { Why = entry.Why };
                 break;
             case EntryKind.Unmuted:

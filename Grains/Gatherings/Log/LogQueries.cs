@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// A message that members have flagged, with their reasons but not their names. <paramref name="Settled"/> is null
-/// until an officer has decided.
+/// until an officer has decided, and then "hidden" or "dismissed".
 /// </summary>
 public sealed record FlaggedMessage(
     long Seq,
@@ -26,7 +26,7 @@ public sealed record FlaggedMessage(
 }
 
 /// <summary>An author's appeal against the hiding of a message, with the message and why it was hidden.</summary>
-/// <param name="Mine">Whether the requesting officer hid the message, so that another officer must decide.</param>
+/// <param name="Mine">The requesting officer hid it, so another must decide. False if there is no other.</param>
 /// <param name="Restored">Null until an officer has decided.</param>
 public sealed record AppealedMessage(
     long Seq,
@@ -40,7 +40,7 @@ public sealed record AppealedMessage(
     bool? Restored
 );
 
-/// <summary>A ballot with its voter's details from the roster. It has no choices if the poll is anonymous.</summary>
+/// <summary>A ballot of a named poll, with its voter's details from the roster.</summary>
 /// <param name="Chosen">The choices as stored.</param>
 [method: ExplicitConstructor]
 public sealed record NamedBallot(
@@ -61,7 +61,10 @@ public sealed record NamedBallot(
 /// </summary>
 public sealed class LogQueries(HubDatabase database) : IFeature
 {
-    /// <summary>An SQL condition that is true if the message was hidden or removed, and not restored.</summary>
+    /// <summary>
+    /// An SQL condition that is true if the message was hidden by an officer or removed (recalled) by its author, and
+    /// not restored. A restored message cannot be hidden again, so their order does not matter.
+    /// </summary>
     public static Sql IsGone(Sql room, Sql seq) =>
         $"""
             exists (select 1 from message h where h.gathering = {room} and h.kind = 'Hidden' and h.target = {seq}
@@ -187,7 +190,11 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             .FirstOrDefault(entry => entry.Subject == member)
             ?.Kind == EntryKind.Muted;
 
-    /// <summary>Returns the flagged messages in log order, except the reader's own.</summary>
+    /// <summary>
+    /// Returns the flagged messages in log order, except the reader's own. In a criticism meeting, only officers who
+    /// were there get them, if any was. A flag's <c>kept_</c> columns hold a copy of a message that its author has
+    /// removed.
+    /// </summary>
     public async Task<FlaggedMessage[]> Flags(string gathering, string reader, CancellationToken cancellation = default)
     {
         var flags = await database.Query<FlagRow>(
@@ -276,7 +283,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             ),
         ];
 
-    /// <summary>Returns how the member voted in named polls. Anonymous polls leave no such record.</summary>
+    /// <summary>Returns the member's answers to named polls. Ids with "vote." are formal votes, and left out.</summary>
     public async Task<OwnVote[]> Voted(string gathering, string member, CancellationToken cancellation = default) =>
         [
             .. (

@@ -9,7 +9,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public static class SearchUpdates
 {
-    /// <summary>An index row's id is its time in milliseconds, followed by this many bits for its room.</summary>
+    /// <summary>An index row's id is its time in ms, then this many bits made from its room (place) and seq.</summary>
     public const int PlaceBits = 16;
 
     private static readonly ConditionalWeakTable<HubDatabase, ConcurrentDictionary<string, bool>> Changed = [];
@@ -18,6 +18,7 @@ public static class SearchUpdates
     public static ConcurrentDictionary<string, bool> ChangedRooms(HubDatabase database) =>
         Changed.GetOrCreateValue(database);
 
+    /// <summary>Whether the kind is indexed. The Opened entry stands for the meeting itself.</summary>
     public static bool IsSearchable(EntryKind kind) =>
         kind is EntryKind.Message or EntryKind.Question or EntryKind.Decision or EntryKind.Opened;
 
@@ -26,6 +27,7 @@ public static class SearchUpdates
     {
         for (var i = 0; i < entries.Count; i++)
         {
+            // An edit, or a removal by the author (TakenBack), changes text that is already indexed.
             if (
                 IsSearchable(entries[i].Kind)
                 || entries[i].Kind == EntryKind.Edited
@@ -38,7 +40,10 @@ public static class SearchUpdates
         }
     }
 
-    /// <summary>Deletes a message's search keys, from which its text could be pieced together.</summary>
+    /// <summary>
+    /// Deletes a message's search keys, from which its text could be pieced together. The range spans two milliseconds,
+    /// because a colliding id is incremented and may carry into the next.
+    /// </summary>
     public static Sql Erase(string room, long seq, DateTimeOffset at) =>
         $"""
             delete from search_text where place = {room} and seq = {seq}

@@ -8,6 +8,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public interface IMeetingDuties
 {
+    /// <summary>What the meeting fulfils. The actor only determines <see cref="DutyProof.Kinds"/>.</summary>
     Task<DutyProof> Get(Actor actor, GatheringInfo info);
 
     /// <summary>What an open meeting would lack if it ended now; null if nothing.</summary>
@@ -31,7 +32,8 @@ public interface IMeetingDuties
 /// <param name="ForBranches">
 /// It is held above branch level or by a club, so it counts for a branch according to that branch's attendance.
 /// </param>
-/// <param name="Kinds">The kinds that an amendment can give it.</param>
+/// <param name="Kinds">The types of meeting that the signer may choose when amending the minutes.</param>
+/// <param name="ShortestMinutes">The least duration that counts. LongEnough says whether it was reached.</param>
 public sealed record DutyProof(
     DutyClaim[] Duties,
     bool GroupStudy,
@@ -49,7 +51,7 @@ public sealed record DutyProof(
     /// <summary>The day on which it was held.</summary>
     public DateOnly? Day { get; init; }
 
-    /// <summary>The signer may count it for the year before the one in which it was held.</summary>
+    /// <summary>True for a meeting held once a year, which the signer may count for the previous year.</summary>
     public bool? IsYearly { get; init; }
 }
 
@@ -61,7 +63,7 @@ public sealed record DutyShortfall(DutyClaim[] Duties, bool TooShort, bool TooFe
 
 /// <summary>A duty that a gathering can serve.</summary>
 /// <param name="Chosen">The signer confirmed it; until then, the agenda proposes it.</param>
-/// <param name="Proves">The gathering meets what this duty asks, for at least one organisation.</param>
+/// <param name="Proves">It fulfils the duty for at least one of the organisations that it counts for.</param>
 public sealed record DutyClaim(string Id, string Zh, string En, bool Chosen, bool Proves);
 
 /// <summary>The kind of meeting and the duties that the signer of the minutes confirmed.</summary>

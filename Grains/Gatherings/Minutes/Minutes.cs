@@ -44,7 +44,8 @@ public sealed record MinutesVersion(
 
 /// <summary>
 /// What a version stores. The agenda, votes and papers are read from the meeting's own records, which a signature
-/// freezes.
+/// freezes. <paramref name="Counts"/> is the attendance at the close; signing adds the <paramref name="Record"/>, with
+/// the attendance as it stood then.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("minutes-body")]
 public sealed record MinutesBody(
@@ -90,6 +91,7 @@ public sealed record MinutesRecord(
     [property: Id(2)] MinutesQuote[] Quotes
 )
 {
+    /// <summary>The kind of meeting, and the organisation's duties that it fulfils, as the signer confirmed.</summary>
     [Id(3)]
     public ServedDuties? Served { get; init; }
 
@@ -100,7 +102,7 @@ public sealed record MinutesRecord(
     [Id(4)]
     public bool? SaysNotActivated { get; init; }
 
-    /// <summary>The wording that was signed. Without it, that is the meeting's own agenda, gists and place.</summary>
+    /// <summary>The wording that was signed. If null, the meeting's own agenda, notes and place were signed.</summary>
     [Id(5)]
     public RecordField[]? Fields { get; init; }
 
@@ -108,6 +110,7 @@ public sealed record MinutesRecord(
     [Id(6)]
     public bool? CountsOnly { get; init; }
 
+    /// <summary>The results of the meeting's rounds of opinions, and its questions.</summary>
     [Id(7)]
     public Discussion? Discussion { get; init; }
 
@@ -139,7 +142,7 @@ public sealed record MinutesQuote(
     [property: Id(2)] string Text
 )
 {
-    /// <summary>Read from the log, so that the name can be withheld. It is neither stored nor sent.</summary>
+    /// <summary>The author's member id, to withhold Name from readers who may not see it. Not stored or sent.</summary>
     [Id(3), JsonIgnore]
     public string? Author { get; init; }
 }

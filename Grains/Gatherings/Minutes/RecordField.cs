@@ -7,8 +7,10 @@ namespace Grains.Gatherings;
 /// <summary>One editable field of a meeting's record, the document that is signed as its minutes.</summary>
 /// <param name="Key">
 /// <c>place</c>, <c>recorder</c>, <c>chair</c>, <c>lecturer</c>, <c>remarks</c>, <c>title/ITEM</c>, <c>text/ITEM</c>,
-/// <c>speaker/ITEM/ID</c>, <c>speech/ITEM/ID</c>, <c>photo/MEDIA</c>, <c>mark/MEMBER</c> or <c>mark/others</c>. ITEM is a number of the
-/// agenda, or <c>a-</c> and any id for an item that was added.
+/// <c>speaker/ITEM/ID</c>, <c>speech/ITEM/ID</c>, <c>photo/MEDIA</c>, <c>mark/MEMBER</c> or <c>mark/others</c>. ITEM is
+/// a number of the agenda, or <c>a-</c> and any id for an item that was added; speeches may also belong to item 0,
+/// before the first. ID identifies one speech. A mark is a person's attendance, and <c>mark/others</c> that of
+/// everybody who is not named.
 /// </param>
 [GenerateSerializer, Immutable, Alias("record-field")]
 [method: ExplicitConstructor]
@@ -17,7 +19,9 @@ public sealed record RecordField(
     [property: Id(1)] [Text(AgendaItem.GistCodePoints, Lines = true)] string Text
 )
 {
-    /// <summary>The text, if it is somebody's name.</summary>
+    /// <summary>
+    /// The text, if it is somebody's name. The filter that withholds names from readers reads and replaces it.
+    /// </summary>
     [JsonIgnore, NamesInText]
     public string? Name
     {
@@ -66,6 +70,8 @@ public static partial class RecordKeys
     public static Refusal? ValidateTyped(RecordField field, int agenda, bool isLate)
     {
         var ofItem = ItemKeyPattern().Match(field.Key);
+
+        // An added item ("a-…") is no number, and is always accepted.
         var isKnown =
             field.Key is Place or Recorder or Remarks
             || (field.Key is Chair or Lecturer && isLate)

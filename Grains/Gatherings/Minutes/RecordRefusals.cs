@@ -58,12 +58,16 @@ public static class RecordRefusals
         400
     );
 
+    /// <summary>
+    /// For a meeting imported from a table: refuses to mark all whom the table does not name at once.
+    /// </summary>
     public static readonly Refusal Others = new(
         "record.others",
         "现在不能按名册补上其余的人：要先确认那一年有哪些人，而且当天的人数要与表格相符。",
         "The others can't be filled in from the roster: that year's people have to be confirmed, and their number has to agree with the table."
     );
 
+    /// <summary>Refuses to sign, because the record has a warning that the signer has not seen yet.</summary>
     public static readonly Refusal Doubts = new(
         "record.doubts",
         "记录里有新的疑问，还没有签署。请看过以后再签。",

@@ -2,7 +2,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// An officer's command that moves or renames a planned meeting. Its length and any null fields stay unchanged.
-/// <paramref name="Was"/> holds what the editor started from, to detect a concurrent edit.
+/// <paramref name="Was"/> holds what the editor started from, to detect a concurrent edit. <paramref name="ForYear"/>
+/// is the year that a yearly meeting counts for.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("reschedule")]
 public sealed record Reschedule(
@@ -14,6 +15,7 @@ public sealed record Reschedule(
     [property: Id(4)] int? ForYear = null
 ) : RoomCommand(Actor), IOfficerCommand
 {
+    // This and CancelMeeting pass in every phase, so that Planning can say exactly why it is too late.
     internal override Phase AllowedPhases => Phase.Planned | Phase.Open | Phase.Over;
 
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Planning.DecideReschedule(this, work);
@@ -38,6 +40,7 @@ public sealed record AcceptInvitation(Actor Actor) : RoomCommand(Actor)
 
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work)
     {
+        // May: the insert can change no row. Withdrawing one's own excuse, below, is never refused.
         work.Add(
             SqlWrite.May(
                 $"insert into meeting_reply (gathering, member) values ({room.Id}, {Actor.Member}) on conflict do nothing"
@@ -57,6 +60,7 @@ public sealed record AcceptProposal(Actor Actor, [property: Id(0)] string Propos
 
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work)
     {
+        // Was tells SetAgenda that this edit starts from the current agenda.
         var items = room.Proceedings.Agenda;
         var answer = room.Decide(
             new SetAgenda(Actor, [.. items, new AgendaItem(Title)], Edits.Was(new { items })),
@@ -64,7 +68,7 @@ public sealed record AcceptProposal(Actor Actor, [property: Id(0)] string Propos
         );
         if (answer.Refusal is null)
         {
-            work.Add(SqlWrite.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, "", work.At)));
+            work.Add(SqlWrite.Must(ProposalRows.Close(Proposal, ProposalState.Accepted, answer: "", work.At)));
             work.Audit(Actor.Member, PlanActions.DecideProposal, room.Id);
         }
 

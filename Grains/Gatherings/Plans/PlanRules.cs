@@ -22,6 +22,7 @@ public static class PlanRules
     /// <summary>The live event that makes a meeting's page reload.</summary>
     public const string Changed = "plan";
 
+    /// <summary>A planned meeting ends as "not held" if no chair has come this long after the opening.</summary>
     public static readonly TimeSpan WaitForChair = TimeSpan.FromMinutes(30);
 
     /// <summary>Whether the meeting was cancelled or not held. It then has no roster, so nobody is absent.</summary>
@@ -37,29 +38,25 @@ public static class PlanRules
     public static bool IsAhead(this GatheringInfo info, GatheringTerms terms, DateTimeOffset now) =>
         terms.State == GatheringState.Planned && now < info.OpensAt;
 
-    /// <summary>Whether members can no longer excuse themselves, because the planned meeting has opened.</summary>
+    /// <summary>Whether it is too late to reply (accept, or excuse oneself): the planned meeting has opened.</summary>
     public static bool RepliesClosed(this GatheringInfo info, GatheringTerms terms) =>
         terms.State == GatheringState.Open && info.WasPlanned();
 
     /// <summary>
-    /// Whether the actor may lead the meeting. Officers of higher organisations only observe, unless they summoned it.
-    /// A meeting that votes needs somebody who may chair it, or the organisation's own officer for personnel files.
+    /// Whether the actor may lead (start, arrange, reopen) the meeting. That takes its summoner or one of the
+    /// organisation's own officers (KeepsAttendance); those of higher organisations only observe. A meeting that votes
+    /// needs somebody who may chair it, or the organisation's own officer for personnel files.
     /// </summary>
     public static bool MayLead(GatheringInfo info, Actor actor) =>
         RosterScope.IsOfficer(info, actor)
         && (info.Summoner == actor.Member || RosterScope.KeepsAttendance(info, actor))
-        && (
-            !info.Type.HoldsVotes()
-            || RosterScope.MayChair(info, actor)
-            || Rights.AuthorizePersonnel(
-                actor with
-                {
-                    Offices = [.. actor.Offices.Where(o => o.Path == info.NodePath)],
-                },
-                info.NodePath
-            )
-                is null
-        );
+        && (!info.Type.HoldsVotes() || RosterScope.MayChair(info, actor) || IsOwnPersonnelOfficer(info, actor));
+
+    private static bool IsOwnPersonnelOfficer(GatheringInfo info, Actor actor)
+    {
+        var withOwnPostsOnly = actor with { Offices = [.. actor.Offices.Where(o => o.Path == info.NodePath)] };
+        return Rights.AuthorizePersonnel(withOwnPostsOnly, info.NodePath) is null;
+    }
 
     /// <summary>Whether the actor may change the meeting's time, agenda and papers.</summary>
     public static bool MayArrange(GatheringInfo info, Actor actor) =>

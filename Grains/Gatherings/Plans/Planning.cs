@@ -5,7 +5,7 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The part of a meeting's room that changes a planned meeting: it reschedules it, starts it early, cancels it, or ends
 /// it as "not held" when no chair turns up. Each method updates the room in memory and adds its SQL, notifications and
-/// audit lines to the unit of work, which the grain commits.
+/// audit lines to the unit of work, which the grain commits. SqlWrite.May is a statement that may change no row.
 /// </summary>
 public sealed class Planning(Room room)
 {
@@ -161,7 +161,8 @@ public sealed class Planning(Room room)
         work.News.Add(("closed", null));
     }
 
-    // A meeting can be planned to fulfil last year's duty, which stays open only while it is planned. So recompute it.
+    // A branch must hold certain meetings each year. Last year's duty stays open only while a meeting is planned for
+    // it, so GatheringTouched queues a recount of the duties.
     private void QueueDutyRecalculation(UnitOfWork work)
     {
         if (room.Info.ForYear is not null)
@@ -194,11 +195,15 @@ public sealed class Planning(Room room)
         work.Add(SqlWrite.May(InboxLines.Remove($"place = {room.Id} and urgency = {Urgency.Meeting}")));
     }
 
-    private void NotifyInvited(UnitOfWork work, Urgency urgency, string place, Actor actor)
+    /// <summary>
+    /// Notifies everybody invited but the actor. The notification leads to <paramref name="linksTo"/>: the meeting's
+    /// id, or <see cref="Notification.Place"/> for the member's own page of notices.
+    /// </summary>
+    private void NotifyInvited(UnitOfWork work, Urgency urgency, string linksTo, Actor actor)
     {
-        var eventId = $"{place}/{work.At.ToUnixTimeMilliseconds()}";
+        var eventId = $"{linksTo}/{work.At.ToUnixTimeMilliseconds()}";
         Sql members =
             $"select distinct w.member from ({Rosters.Invited(room.Info)}) w where w.member <> {actor.Member}";
-        work.Add(SqlWrite.May(InboxLines.Add(members, eventId, urgency, place, work.At)));
+        work.Add(SqlWrite.May(InboxLines.Add(members, eventId, urgency, linksTo, work.At)));
     }
 }

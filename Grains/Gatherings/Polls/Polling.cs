@@ -5,8 +5,9 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a meeting's room that decides poll commands: officers prepare, open and close a poll, and members answer
-/// it. A poll only gathers opinions; formal votes are handled elsewhere. A named poll stores each ballot, while an
-/// anonymous one never links a choice to a member. Writes go into the unit of work, which the grain commits.
+/// it. A poll only gathers opinions; formal votes are handled elsewhere, so the electorate Voters is refused. A named
+/// poll stores each ballot, while an anonymous one keeps only encrypted totals and who has answered (its Secret):
+/// work.Set stores those, and work.End destroys them. Writes go into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Polling(Room room)
 {
@@ -49,7 +50,7 @@ public sealed class Polling(Room room)
 
         if (Polls.Prepared(drop.Poll) is not null)
         {
-            SaveDraft(work, new PollDraft(drop.Poll, Form: null));
+            DeleteDraft(work, drop.Poll);
             work.Audit(drop.Actor.Member, PollActions.Drop, room.Info.Id, drop.Poll);
         }
 
@@ -76,8 +77,8 @@ public sealed class Polling(Room room)
             return Refuse(PollRefusals.Voters);
         }
 
-        SaveDraft(work, new PollDraft(form.Id, Form: null));
-        var eligible = room.Attendance.People.Count(w => ValidateBallot(w, form) is null);
+        DeleteDraft(work, form.Id);
+        var eligible = room.Attendance.People.Count(w => AuthorizeRespondent(w, form) is null);
         return room.Log.WriteAudited(
             work,
             new Entry(
@@ -138,7 +139,7 @@ public sealed class Polling(Room room)
         {
             _ when poll.Secret.HasVoted(who.Member) => PollRefusals.Voted,
             { Closed: true } or { Lost: true } => PollRefusals.Closed,
-            _ => ValidateBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice),
+            _ => AuthorizeRespondent(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice),
         };
         if (refusal is not null)
         {
@@ -169,13 +170,13 @@ public sealed class Polling(Room room)
         };
     }
 
-    private static Refusal? ValidateBallot(Attendee who, PollForm form) =>
+    private static Refusal? AuthorizeRespondent(Attendee who, PollForm form) =>
         who.Line is not { } line || Guests.IsGuest(who.Member)
             ? PollRefusals.NotOnRoster
             : Rights.Authorize(line.Belonging, form.Electorate);
 
     private static bool CouldAnswer(Attendee who, OpenedPoll poll) =>
-        (who.Inside || who.LastSeen >= poll.At) && ValidateBallot(who, poll.Form) is null;
+        (who.Inside || who.LastSeen >= poll.At) && AuthorizeRespondent(who, poll.Form) is null;
 
     // Answering a poll of one's own earns nothing, or one person could collect points alone.
     private void RewardAnswer(UnitOfWork work, OpenedPoll poll, string member)
@@ -187,8 +188,8 @@ public sealed class Polling(Room room)
     }
 
     /// <summary>
-    /// Logs the tally of each running poll that has changed. A poll whose counts were lost is closed, so that it can be
-    /// held again.
+    /// Logs the tally of each running poll that has changed. Tally is null while the counts are secret. A poll whose
+    /// encryption key was lost is closed, so that it can be held again.
     /// </summary>
     public void PublishPolls(UnitOfWork work)
     {
@@ -245,6 +246,8 @@ public sealed class Polling(Room room)
             work.End(poll.Secret);
         }
     }
+
+    private void DeleteDraft(UnitOfWork work, string poll) => SaveDraft(work, new PollDraft(poll, Form: null));
 
     private void SaveDraft(UnitOfWork work, PollDraft poll)
     {

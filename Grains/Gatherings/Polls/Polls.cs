@@ -52,7 +52,7 @@ public sealed record Vote(
     public override string ToString() => $"{nameof(Vote)} {Poll}";
 }
 
-/// <summary>What a poll asks, fixed when it opens.</summary>
+/// <summary>What a poll asks, and who may answer it (the electorate). It is fixed when it opens.</summary>
 /// <param name="Id">Chosen by the officer's device, unique in the gathering: preparing it again replaces it.</param>
 /// <param name="Most">The maximum number of options that one ballot may choose; 1 for single choice.</param>
 /// <param name="Anonymous">
@@ -68,7 +68,7 @@ public sealed record PollForm(
     [property: Id(5)] Electorate Electorate
 )
 {
-    /// <summary>Only in old polls for voters: how many of them had their vote by a policy.</summary>
+    /// <summary>Only old polls have this: how many could answer only because a policy granted them a vote.</summary>
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Granted { get; init; }
 
@@ -277,8 +277,11 @@ public sealed class OpenedPoll(long seq, PollForm form)
     public bool IsLogUpToDate =>
         Logged.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Logged.Tally));
 
-    /// <summary>The number of ballots. Once an anonymous poll's counts are deleted, only the log has it.</summary>
+    /// <summary>
+    /// The number of ballots. Closing an anonymous poll deletes its counts, so then only the log has it.
+    /// </summary>
     public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Logged.Turnout) : _ballots.Count;
+    /// <summary>The true number of ballots for each option, even while it is secret.</summary>
     public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];
 
     /// <summary>The counts as the room may know them now.</summary>
@@ -300,7 +303,10 @@ public sealed class OpenedPoll(long seq, PollForm form)
         return form.Anonymous && Secret.HasTaken(member, id) ? Repeat.Unknown : null;
     }
 
-    /// <summary>Counts a named ballot, replacing the member's last, or reloads an anonymous one's receipt.</summary>
+    /// <summary>
+    /// Counts a named ballot, replacing the member's last. A ballot without choices is a stored receipt of an anonymous
+    /// one, which names nobody and only serves to recognise a retry.
+    /// </summary>
     public void Add(Ballot ballot)
     {
         if (ballot.Choices is null)
@@ -322,7 +328,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
         }
     }
 
-    /// <summary>Sets the ballots of an anonymous poll as stored.</summary>
+    /// <summary>Loads an anonymous poll's decrypted totals (the seal). They are null if the key was lost.</summary>
     public void Restore(BallotCount stored)
     {
         Lost = stored.Counts is null;
@@ -338,7 +344,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
 
     /// <summary>
     /// Whether comparing the two results exposes nobody: the voters are the same, or enough of them differ. After a
-    /// restart only the earlier poll's turnout is known.
+    /// restart the earlier poll's Secret is empty, and only its turnout is known.
     /// </summary>
     public bool IsSafeToCompareWith(OpenedPoll earlier) =>
         earlier.Secret.Ballots > 0

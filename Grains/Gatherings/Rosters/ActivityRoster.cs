@@ -18,7 +18,7 @@ public static class ActivityRoster
 
     /// <summary>
     /// Members with a confirmed place in a time slot that is current when the gathering opens, in the column
-    /// <c>member</c>.
+    /// <c>member</c>. Each argument is SQL: a column's name, or an interpolated value that becomes a parameter.
     /// </summary>
     public static Sql Placed(Sql activity, Sql opensAt) =>
         $"""
@@ -30,7 +30,8 @@ public static class ActivityRoster
 
     /// <summary>
     /// The candidate rows for <see cref="Rosters"/>: members with a place, and the officers of all hosting
-    /// organisations.
+    /// organisations. Somebody listed twice gets the row with the lower <c>tie</c>. Party members (<c>m</c>) with a
+    /// place are expected. Nobody has a vote, by right (eligible) or by policy (granted).
     /// </summary>
     internal static Sql Ties(GatheringInfo info) =>
         $"""
@@ -39,7 +40,7 @@ public static class ActivityRoster
             from member m join node h on h.id = m.node
             where m.id in ({Placed($"{info.Activity}", $"{info.OpensAt}")})
             union all
-            select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 1
+            select m.id, m.name, h.name, m.category, m.relation, 0 as expected, 0 as eligible, 0 as granted, 1 as tie
             from member m join node h on h.id = m.node
             where m.id in (select member from office where role in {HostRoles} and ended_at is null
               and node in (select node from activity_host where activity = {info.Activity} and state = 'Agreed'))

@@ -7,7 +7,10 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed class LapsedPlaces(HubDatabase database) : IFeature
 {
-    /// <summary>Whether the line <c>r</c> of the gathering <c>g</c> is judged by the member's current rights.</summary>
+    /// <summary>
+    /// Whether the roster row <c>r</c> of the gathering <c>g</c> gives access only if the member's current rights do
+    /// too: while the meeting is open, or if it was flagged at the close. An individual invitation never lapses.
+    /// </summary>
     internal static Sql MayLapse => $"(r.invited = 0 and (g.state = 'Open' or r.lapsed = 1))";
 
     /// <summary>Returns those of the gatherings in which the actor has lost their place.</summary>
@@ -23,9 +26,12 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
         return [.. lines.Where(it => RosterScope.HasLapsed(it.Info, actor, it.Expected)).Select(static it => it.Id)];
     }
 
-    /// <summary>When the meeting closes, flags everybody whom a roster frozen now would leave out.</summary>
+    /// <summary>
+    /// At the close, flags everybody who would no longer be put on the roster if the meeting opened now.
+    /// </summary>
     internal static void Mark(GatheringInfo info, UnitOfWork work)
     {
+        // Places from a list do not lapse, except in a secretaries' meeting, where they depend on still holding office.
         if (info.InvitesByList() && info.Type != GatheringType.Secretaries)
         {
             return;
@@ -47,6 +53,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
 
     private sealed class Line : GatheringData
     {
+        /// <summary>The member was required to attend. Such a place survives a transfer out of the branch.</summary>
         public bool Expected { get; set; }
     }
 }

@@ -34,6 +34,8 @@ public static class RosterScope
             m.Node == info.Node || (info.Subtree && m.Path.StartsWith(info.NodePath, StringComparison.Ordinal))
         );
         var isWelcome = IsSentIn(info, actor);
+        // Every membership but an enterprise's seat (企业席位) counts as belonging here. A seat holder may come if the
+        // meeting takes guests, and a life group's member even without being in the Party.
         foreach (var membership in memberships)
         {
             isWelcome |=
@@ -62,6 +64,7 @@ public static class RosterScope
             return expected && !actor.Offices.Any(static o => o.Role is Role.Secretary or Role.Deputy);
         }
 
+        // Only those expected in an ordinary branch's meeting keep their place whatever happens.
         var mayLapse = info.Type.IsCommittee() || OutsideTree.IsOutside(info.NodePath) || !expected;
         return mayLapse && !info.InvitesByList() && !Guests.IsGuest(actor.Member) && Covers(info, actor) is null;
     }
@@ -84,7 +87,8 @@ public static class RosterScope
             : CheckOwner(info, actor) is null && IsOfficer(info.Type, info.NodePath, info.Summoner, actor);
 
     /// <summary>
-    /// Keeps a reset account out of a life meeting (生活会, confidential self-criticism), whatever its post.
+    /// Keeps an account out of a life meeting (生活会, confidential self-criticism), whatever its post, if its sign-in
+    /// was reset and nobody has confirmed yet that its owner has it.
     /// </summary>
     public static Refusal? CheckOwner(GatheringInfo info, Actor actor) =>
         info.Type.IsLifeMeeting() ? actor.CheckOwner() : null;
@@ -100,6 +104,9 @@ public static class RosterScope
                     Offices = [.. actor.Offices.Where(static o => Rights.CommitteeRoles.Contains(o.Role))],
                 }
                 : actor;
+
+        // In order: an officer here or above; a summoner with a convening post, such as a clerk; the secretary or their
+        // stand-in; a summoner who leads a grid's centre enterprise; a summoner in their virtual branch or life group.
         return Rights.AuthorizeOfficer(actorWithRelevantPosts, path) is null
             || (isSummoner && !type.HoldsVotes() && !type.IsLifeMeeting() && Rights.Convenes(actor, path))
             || (type.HoldsVotes() && Rights.Chairs(actor, path))
@@ -107,6 +114,9 @@ public static class RosterScope
             || (isSummoner && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
     }
 
+    /// <summary>
+    /// Who may summon. A meeting that votes takes the secretary, a stand-in they named, or the clerk.
+    /// </summary>
     public static Refusal? AuthorizeSummoner(GatheringInfo info, Actor actor) =>
         info.Type switch
         {

@@ -18,8 +18,10 @@ public static class Rosters
     private static Sql VotesAtHome => $"case when m.category = 'Full' and m.relation = 'Registered' then 1 else 0 end";
 
     /// <summary>
-    /// The roster as it would be frozen now, one line a person: member, name, unit, category, relation, expected, eligible, granted.
-    /// A person who belongs in several ways gets the line with the lowest <c>tie</c>.
+    /// The roster as it would be frozen now, one line a person: member, name, unit, category, relation, expected,
+    /// eligible, granted. A person who belongs in several ways gets the line with the lowest <c>tie</c>. For a branch,
+    /// 0 is home membership, 1 another membership (activity card, virtual branch, life group), 2 an enterprise's seat,
+    /// and 3 a post.
     /// </summary>
     public static Sql Lines(GatheringInfo info) => OneLinePerMember(Ties(info));
 
@@ -93,7 +95,9 @@ public static class Rosters
     /// <summary>
     /// For the gathering <c>g</c> that spans units and the member <c>m</c>: 1 if expected, 0 if invited, otherwise
     /// null. Members invited to a joint activity (联合活动) get their roster line only when they come, so its summoner
-    /// never sees another unit's roster.
+    /// never sees another unit's roster. The four cases are a unit's delegate, the holder of an enterprise's seat, a
+    /// Party member of a joint activity's units, and somebody who signed up for the activity (<c>g.activity</c>) that
+    /// the gathering is held for.
     /// </summary>
     public static Sql Invitation =>
         $"""
@@ -114,7 +118,7 @@ public static class Rosters
 
     /// <summary>
     /// Whether <c>o</c> is a committee post whose holder's home node <c>h</c> lies outside the path: an officer sent in
-    /// from elsewhere.
+    /// from elsewhere. The prefix <c>b-</c> limits it to nodes of the organisation tree.
     /// </summary>
     public static Sql SentIn(Sql path) =>
         $"{CommitteePost} and substr(o.node, 1, 2) = 'b-' and substr(h.path, 1, length({path})) <> {path}";
@@ -176,14 +180,14 @@ public static class Rosters
             from node n join member m on m.id = ({delegateOfUnit})
             where n.id in ({Units(info)}) and n.id <> {info.Node} and n.kind <> 'Group'
             union all
-            select m.id, m.name, n.name, m.category, m.relation, 0, 0, 0, 1
+            select m.id, m.name, n.name, m.category, m.relation, 0 as expected, 0 as eligible, 0 as granted, 1 as tie
             from membership s join member m on m.id = s.member join node n on n.id = s.node
             where s.until is null and s.kind = 'Seat' and s.node in ({Units(info)})
             """;
 
     // People who belong through an activity card or an enterprise seat have no vote here, and a seat holder is not
-    // expected either. An officer sent in from elsewhere is only invited: they are expected, and vote, in their home
-    // branch.
+    // expected either, and is listed only if the meeting takes guests. A life group lists all its members. An officer
+    // sent in from elsewhere is only invited: they are expected, and vote, in their home branch.
     private static Sql Members(GatheringInfo info) =>
         $"""
             select m.id as member, m.name, {UnitOf(info, $"n")} as unit,
@@ -207,7 +211,7 @@ public static class Rosters
                 or {Attends(info)} end
             union all
             select m.id, m.name, {UnitOf(info, $"h")}, m.category,
-                m.relation, 0, 0, 0, 3
+                m.relation, 0 as expected, 0 as eligible, 0 as granted, 3 as tie
             from office o join member m on m.id = o.member join node h on h.id = m.node
             where o.node = {info.Node} and {SentIn($"{info.NodePath}")} and {Held($"{info.OpensAt}")}
             """;
@@ -228,6 +232,7 @@ public static class Rosters
     // A candidate attends the meeting that admits them to the Party, but is not expected there.
     private static Sql PastMembers(GatheringInfo info)
     {
+        // "below" selects that day's subtree, and "visitor" those who took part in it by a card or a virtual branch.
         var below = TreeAsItWas.Below;
         Sql visitors = $"select member from visitor";
         Sql lines = $"""
@@ -251,7 +256,7 @@ public static class Rosters
     // The organisation above can grant a vote to full members who are not formally registered (非在册) at the node.
     private static Sql Granted(GatheringInfo info) =>
         $"""
-            m.category = 'Full' and m.relation <> 'Registered' 
+            m.category = 'Full' and m.relation <> 'Registered'
             and (n.id = {info.Node} or (n.parent = {info.Node} and n.kind = 'Group')) and exists (
                 select 1 from vote_policy p
                 where p.node = {info.Node} and p.allowed = 1 and p.since <= {info.OpensAt}

@@ -24,22 +24,20 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
     private int _dealsSinceRanking;
 
     /// <summary>
-    /// Whether the opinion still lacks its first judgments. A skip counts for half, so that an opinion which nobody can
-    /// judge is not dealt for ever.
+    /// Whether the opinion has fewer than its ten judgments. Seen counts judgments plus skips, and is capped so that an
+    /// opinion which nobody can judge is not dealt for ever.
     /// </summary>
     public static bool IsUnread(OpinionCard card) =>
         card.Judged < RoundLimits.TargetJudgments && card.Seen < 2 * RoundLimits.TargetJudgments;
 
-    /// <summary>
-    /// The least judged of the opinions that lack their first judgments, or null if there is none for this member.
-    /// </summary>
+    /// <summary>The least judged of the opinions that have fewer than ten judgments. Null if none is left.</summary>
     public OpinionCard? PickUnread(RoundParticipant participant, DateTimeOffset now)
     {
         var (chosen, fewest, ties) = ((OpinionCard?)null, RoundLimits.TargetJudgments, 0);
         for (var i = 0; i < cards.Count; i++)
         {
             var card = cards[i];
-            // Members who have just been dealt it count as if they had judged it.
+            // Members who have just been dealt it (Held) count as if they had judged it.
             var expected = card.Judged + (now - card.DealtAt < DealTimeout ? card.Held : 0);
             if (
                 expected > fewest
@@ -51,7 +49,8 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
                 continue;
             }
 
-            // Ties are broken at random, so that the order of dealing does not reveal the order of writing.
+            // Ties are broken at random, so that the order of dealing does not reveal the order of writing. The nth
+            // tied card replaces the choice with probability 1/n (reservoir sampling).
             (fewest, ties) = (expected, expected < fewest ? 1 : ties + 1);
             chosen = random.Next(ties) == 0 ? card : chosen;
         }
@@ -66,6 +65,8 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
     {
         if (_ranked.Length != cards.Count || ++_dealsSinceRanking >= DealsBetweenRankings)
         {
+            // Support is those in favour, of the Voices who took a side. Cards out of play, such as hidden ones, are
+            // never dealt, because MayJudge rejects them.
             _ranked = [.. cards.OrderByDescending(static it => it.IsInPlay ? Wilson.Upper(it.Support, it.Voices) : -1)];
             _dealsSinceRanking = 0;
         }

@@ -2,13 +2,13 @@ using Dapper;
 
 namespace Grains.Gatherings;
 
-/// <summary>An opinion with a promise, and what has become of it.</summary>
+/// <summary>An opinion with a promise, and what has become of it. Those who were there see the reply's names.</summary>
 public sealed record PromisedOpinion(string Opinion, string Text, [property: SaidInRoom] OpinionReply Reply);
 
 /// <summary>
-/// Reads and writes the replies that officers give to the opinions of a round. A reply that has an owner and a date is
-/// a promise, whose outcome is stored here too. The Cases module decides both, because it follows each promise as a
-/// suggestion case.
+/// Reads and writes the replies that officers give to the opinions of a round (大家说, in which members answer the
+/// chair's question). A reply that has an owner and a date is a promise, whose outcome is stored here too. The Cases
+/// module decides both, because it follows each promise as a suggestion case.
 /// </summary>
 public sealed class OpinionReplies(HubDatabase database) : IFeature
 {
@@ -24,7 +24,8 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     /// <summary>
     /// SQL condition: the member belonged to the gathering's organisation when it opened, as a member or through a post
     /// there or above, and no longer does. It is derived from the membership history, so it covers every way of
-    /// leaving, and turns false again when the departure is undone.
+    /// leaving, and turns false again when the departure is undone. A <c>tie</c> is such a membership or post, and the
+    /// <c>having</c> says that every tie has ended.
     /// </summary>
     public static Sql HasLeft(Sql member, Sql gathering) =>
         $"""
@@ -66,7 +67,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         (await Read($"r.gathering = {gathering}")).ToDictionary(static it => it.Opinion, static it => it.Reply);
 
     /// <summary>The reply that created this suggestion case, unless a newer reply has replaced it.</summary>
-    public async Task<ReplyRow?> FindByCase(string file) => (await Read($"r.file = {file}")).SingleOrDefault();
+    public async Task<ReplyRow?> FindByCase(string caseId) => (await Read($"r.file = {caseId}")).SingleOrDefault();
 
     public Task<IReadOnlyList<ReplyRow>> OpenPromises(string gathering) =>
         Read($"r.gathering = {gathering} and {IsOpenPromise}");
@@ -102,6 +103,8 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     {
         var (gathering, opinion) = (promise.Gathering, promise.Opinion);
         var attended = await database.Query<string>(PromiseNotices.Attended(gathering));
+        // Must fails the command if a newer reply exists; May can change no row. The inbox notification is added once
+        // for each version, outcome and date.
         var notice = new Notice(NoticeKinds.Answered, gathering);
         return new Changes()
             .Must(
@@ -144,6 +147,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
         );
 }
 
+/// <summary>The latest reply to an opinion. <paramref name="File"/> is the id of its suggestion case.</summary>
 [method: ExplicitConstructor]
 public sealed record ReplyRow(
     string Gathering,

@@ -11,6 +11,8 @@ namespace Grains.Gatherings;
 /// How many took a side, including those who joined the opinion. Null, like <paramref name="Agreed"/>, if so few did
 /// that the count would expose them.
 /// </param>
+/// <param name="Joined">How many took it as their own opinion instead of writing one.</param>
+/// <param name="Seen">How many were shown it and agreed, disagreed or skipped it.</param>
 public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing, int? Judged, int? Agreed)
 {
     /// <summary>
@@ -21,6 +23,8 @@ public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing
     {
         var isOrdered =
             secrets.Participants.Count(static it => it.HasJoined || !it.Seen.IsEmpty) >= RoundLimits.MinAnonymousGroup;
+        // A card is an opinion, without text if withdrawn. Rank by the confidence bounds of the share in favour
+        // (Support) among those who took a side (Voices).
         var ranks = secrets
             .Cards.Where(static it => it.Text is not null)
             .GroupBy(static it => (Wilson.Lower(it.Support, it.Voices), Wilson.Upper(it.Support, it.Voices)))
@@ -29,6 +33,7 @@ public sealed record OpinionResult(string Id, int Joined, int Seen, int Standing
         return from rank in ranks
             from card in rank.Item
             let showsCounts = card.Voices >= RoundLimits.MinAnonymousGroup
+            // This key is the opinion's id, a hash.
             orderby card.Key
             select new OpinionResult(
                 card.Id,

@@ -7,7 +7,8 @@ namespace Grains.Gatherings;
 /// Runs the rounds of opinions (大家说) of one gathering. In a round the chair asks a question, members write anonymous
 /// opinions and judge each other's, and the result is a ranking. This class opens, times and closes rounds and checks
 /// who may take part; <see cref="RoundPlay"/> does the writing and judging. It runs in the gathering grain's turns, and
-/// collects its database writes in the turn's <see cref="UnitOfWork"/>.
+/// collects its writes in the turn's <see cref="UnitOfWork"/>. Who wrote and judged what (the secrets) is stored as one
+/// encrypted value, the seal, which the close destroys.
 /// </summary>
 public sealed class OpinionRounds(Room room)
 {
@@ -19,6 +20,9 @@ public sealed class OpinionRounds(Room room)
 
     private readonly List<RoundRow> _rounds = [];
     private RoundPlay? _play;
+    /// <summary>
+    /// Opinions whose rows survived a crash without their secrets. They are deleted at the next chance.
+    /// </summary>
     private string[] _unacknowledged = [];
     private TimeSpan _outage;
 
@@ -61,6 +65,7 @@ public sealed class OpinionRounds(Room room)
         }
     }
 
+    /// <summary>Applies what officers changed outside the grain. Each such change raises the stored revision.</summary>
     public void ApplyChanges(RoundChanges changes)
     {
         Revision = changes.Revision;
@@ -190,6 +195,7 @@ public sealed class OpinionRounds(Room room)
         _play.ReservesJudgments = room.Attendance.MembersInside > LargeRoom;
         if (move is GiveOpinion { Named: true })
         {
+            // Only a signed opinion needs this count, to check that it leaves enough possible authors for the rest.
             _play.Writers = room.Attendance.People.Count(it => CouldTakePart(it, round));
         }
 
@@ -268,6 +274,7 @@ public sealed class OpinionRounds(Room room)
     private void Close(UnitOfWork work, RoundRow round)
     {
         DropUnacknowledged(work);
+        // Without the secrets nothing can be ranked. Otherwise, release the opinions still held back for anonymity.
         var rows = new OpinionRows(room.Id, round.Number);
         if (_play is null)
         {
@@ -284,6 +291,7 @@ public sealed class OpinionRounds(Room room)
             Reward(work, round, _play.Secrets);
         }
 
+        // Erase the order of writing, and destroy the seal (null counts delete it).
         rows.ForgetOrder(work, round.OpenedAt);
         work.Set(new BallotCount(rows.SealName, Counts: null));
         var stage = _play?.OpinionCount == 0 ? RoundStage.Empty : RoundStage.Closed;
@@ -293,7 +301,8 @@ public sealed class OpinionRounds(Room room)
 
     /// <summary>
     /// Awards a study point for taking part. The ledger of points names who earned one. Where that would reveal how
-    /// they judged or what they wrote, everybody who could have taken part earns it, as in an anonymous poll.
+    /// they judged or what they wrote (few took part, or all but one judged an opinion alike), everybody who could have
+    /// taken part earns it, as in an anonymous poll.
     /// </summary>
     private void Reward(UnitOfWork work, RoundRow round, RoundSecrets secrets)
     {
@@ -342,9 +351,9 @@ public sealed class OpinionRounds(Room room)
             last.Number,
             last.Question,
             last.Stage,
-            ToWallClock(last.OpenedAt),
-            ToWallClock(last.WritingEndsAt),
-            ToWallClock(last.EndsAt),
+            ToSystemTime(last.OpenedAt),
+            ToSystemTime(last.WritingEndsAt),
+            ToSystemTime(last.EndsAt),
             Revision
         );
         if (notice != room.Proceedings.Round)
@@ -352,6 +361,6 @@ public sealed class OpinionRounds(Room room)
             room.SetProceedings(work, room.Proceedings with { Round = notice });
         }
 
-        long ToWallClock(DateTimeOffset time) => (time + room.Terms.ClockSet).ToUnixTimeMilliseconds();
+        long ToSystemTime(DateTimeOffset time) => (time + room.Terms.ClockSet).ToUnixTimeMilliseconds();
     }
 }

@@ -5,6 +5,10 @@ namespace Grains.Gatherings;
 /// <summary>
 /// A row of <c>opinion_round</c>: one round in which members write and judge opinions on the chair's question.
 /// </summary>
+/// <param name="Request">The client id of the command that opened it, to recognise a retry.</param>
+/// <param name="Seq">Where in the gathering's log it opened.</param>
+/// <param name="Minutes">The duration that the chair asked for.</param>
+/// <param name="People">How many took part. Null until it closes.</param>
 [method: ExplicitConstructor]
 public sealed record RoundRow(
     int Number,
@@ -64,9 +68,7 @@ public sealed class OpinionRows(string gathering, int round)
     /// </summary>
     public long KeyOf(string deviceKey) => SecretTally.NumberOf($"{gathering}/{round}/{deviceKey}");
 
-    /// <summary>
-    /// Stores an opinion when it is released to the room. If it has a row already, that row is completed.
-    /// </summary>
+    /// <summary>Stores an opinion when it is released to the room. An earlier version may have left it a row.</summary>
     public SqlWrite Insert(OpinionCard card, int batch) =>
         SqlWrite.Must(
             $"""
@@ -82,6 +84,9 @@ public sealed class OpinionRows(string gathering, int round)
     public SqlWrite Delete(string id) =>
         SqlWrite.May($"delete from opinion where gathering = {gathering} and id = {id}");
 
+    /// <summary>
+    /// Stores an opinion's final rank (standing), and how many joined, saw, judged and agreed with it.
+    /// </summary>
     public SqlWrite Store(OpinionResult result) =>
         SqlWrite.May(
             $"""
@@ -95,8 +100,9 @@ public sealed class OpinionRows(string gathering, int round)
     public SqlWrite WithoutOrder() => SqlWrite.May($"update opinion set standing = 0 where {InRound}");
 
     /// <summary>
-    /// Afterwards nothing stored says which opinions came in together, or in which order the room's people accepted the posting
-    /// rules, which they do just before they write.
+    /// Erases the order of writing. It gives all opinions one batch number, and has their rows reinserted so that their
+    /// physical order says nothing. It does the same to that day's consents to the posting rules, which people give
+    /// just before they write.
     /// </summary>
     public void ForgetOrder(UnitOfWork work, DateTimeOffset openedAt)
     {

@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <param name="Opinions">Those that are to be merged into it, up to 200. Each must stand behind it.</param>
+/// <param name="Opinions">Those that are to be merged into it, up to 200. Each must rank below it.</param>
 public sealed record MergeOpinions(string? RequestId, string[]? Opinions);
 
 public sealed record PickOpinion(string? RequestId, bool On);
@@ -17,9 +17,9 @@ public sealed record UndoOnOpinion(string? RequestId);
 public sealed record DisputeHiding(string? Opinion, string? Key, [Text(500, Lines = true)] string? Text);
 
 /// <summary>
-/// Commands on the opinions of a round: officers merge, pick, hide and restore them, and an anonymous author disputes a
-/// hiding. They run against the database, not in the gathering's grain. The caller has already checked that the actor
-/// is an officer of the gathering.
+/// Commands on the opinions of a round (members' answers to the chair's question): officers merge them, pick them for
+/// the minutes, hide and restore them, and an anonymous author disputes a hiding. They run against the database, not in
+/// the gathering's grain. The caller has already checked that the actor is an officer of the gathering.
 /// </summary>
 public sealed class OpinionService(
     CommandRunner commands,
@@ -79,7 +79,7 @@ public sealed class OpinionService(
                 return opinion.IsHidden ? RoundRefusals.Gone : RoundRefusals.Replied;
             }
 
-            // Opinions that were merged into the hidden one stand alone again.
+            // Opinions that were merged into the hidden one are listed separately again.
             return Set(
                     gathering,
                     id,
@@ -95,6 +95,10 @@ public sealed class OpinionService(
             Set(gathering, id, RoundActions.Restore, $"hidden_by = null, hidden_why = null, upheld_why = null")
         );
 
+    /// <summary>
+    /// Keeps a disputed opinion hidden. The officer who hid it may do so only if Hub has no other officer to decide
+    /// (IsAlone), and the request carries a decision that was made outside Hub.
+    /// </summary>
     public Task<Refusal?> Uphold(Actor actor, string gathering, string id, RuleOnOpinion request) =>
         Change(actor, gathering, id, request.RequestId, "uphold", (_, opinion) =>
         {
@@ -122,6 +126,7 @@ public sealed class OpinionService(
     /// </summary>
     public async Task<Refusal?> Dispute(string gathering, DisputeHiding request)
     {
+        // An opinion's id has the form of a request id. It is the hash of the author's key, which proves authorship.
         var id = RequestId.IsValid(request.Opinion) ? request.Opinion! : "";
         if (
             await results.FindRankingWith(gathering, id) is not { } ranking
@@ -142,12 +147,13 @@ public sealed class OpinionService(
             return RoundRefusals.NotDisputable;
         }
 
+        // Only the day of the dispute is stored, not its time.
         return await commands.Run(
             new Changes()
                 .Must(
                     $"""
                     update opinion set dispute = {text},
-                        disputed_on = coalesce(disputed_on, {calendar.FirstMoment(clock.Now(), 0)})
+                        disputed_on = coalesce(disputed_on, {calendar.FirstMoment(clock.Now(), daysAgo: 0)})
                     where gathering = {gathering} and id = {id} and hidden_by is not null and upheld_why is null
                     """
                 )
@@ -176,11 +182,12 @@ public sealed class OpinionService(
             return new Changes()
                 .Must($"{IncrementVersion(gathering, round.Number)} and version = {round.Version}")
                 .Then(await decide(ranking, ranking.Find(id)!, now))
-                // An open room would notice at its next tick, but a hidden opinion should not be dealt for even a
-                // second longer.
+                // An open room would notice at its next tick, but a hidden opinion should not be shown for judging even
+                // a second longer.
                 .AfterCommit(grains => grains.GetCachedGrain<IGatheringGrain>(gathering).Tick().Ignore());
         });
 
+    /// <summary>Refuses while the round runs, or if the opinion is hidden or merged into another.</summary>
     public static Refusal? ValidateStanding(RoundRanking ranking, string id) =>
         ranking.Round.IsRunning ? RoundRefusals.Running
         : ranking.Stands(id) ? null

@@ -12,6 +12,7 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
     /// gathering's id.
     /// </summary>
     private const string PlacePrefix = "pm-";
+    /// <summary>Where the gathering's id begins in a place. SQL counts from 1, so it has 21 there.</summary>
     private const int GatheringAt = 20;
 
     public string Prefix => PlacePrefix;
@@ -21,6 +22,7 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
     private static Sql IsOfPlace =>
         $"substr(i.place, 1, 3) = {PlacePrefix} and o.gathering = substr(i.place, 21) and o.id = substr(i.place, 4, 16)";
 
+    /// <summary>Selects the opinion's text as the title. A hidden opinion yields none, and so is not listed.</summary>
     public Sql Title(string member, DateTimeOffset now) =>
         $"select o.text from opinion o where {IsOfPlace} and o.hidden_by is null";
 
@@ -32,6 +34,7 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
             where {IsOfPlace} order by r.version desc limit 1
             """;
 
+    /// <summary>Selects the meeting's topic. <see cref="NodeOf"/> selects its organisation.</summary>
     public Sql About(Sql place, string member) =>
         $"select topic from gathering where substr({place}, 1, 3) = {PlacePrefix} and id = substr({place}, 21)";
 
@@ -57,13 +60,16 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
     internal static Sql Add(string gathering, string opinion, string news, DateTimeOffset at, bool rings)
     {
         var place = $"{PlacePrefix}{opinion}-{gathering}";
+        // Nobody is notified in a trial (practice run), or while the round's result is unpublished.
         Sql members = $"""
             {Attended(gathering)} and exists (select 1 from gathering g where g.id = {gathering} and g.trial = 0)
                 and not exists (select 1 from opinion o join opinion_round r on r.gathering = o.gathering
                     and r.number = o.round
                     where o.gathering = {gathering} and o.id = {opinion} and r.stage <> {RoundStage.Published})
             """;
+
+        // "turn" is when the phone may ring: by default at once, and never if it is an SQL null.
         Sql never = $"cast(null as bigint)";
-        return InboxLines.Add(members, $"{place}.{news}", Urgency.Soon, place, at, rings ? null : never);
+        return InboxLines.Add(members, $"{place}.{news}", Urgency.Soon, place, at, turn: rings ? null : never);
     }
 }

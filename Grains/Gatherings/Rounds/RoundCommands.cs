@@ -81,6 +81,7 @@ public abstract record RoundMove(Actor Actor, [property: Id(0)] int Round) : Roo
 [GenerateSerializer, Immutable, Alias("look-at-round")]
 public sealed record ViewRound(Actor Actor, int Round, [property: Id(0)] string Typed = "") : RoundMove(Actor, Round);
 
+/// <summary>Submits the member's opinion. It is anonymous unless <paramref name="Named"/>.</summary>
 /// <param name="Key">A random key that the device keeps. It identifies a retry, and later proves authorship.</param>
 [GenerateSerializer, Immutable, Alias("give-opinion")]
 public sealed record GiveOpinion(
@@ -91,6 +92,7 @@ public sealed record GiveOpinion(
     [property: Id(2)] bool Named = false
 ) : RoundMove(Actor, Round);
 
+/// <summary>Takes somebody else's opinion as one's own, instead of writing one. It counts as agreeing.</summary>
 [GenerateSerializer, Immutable, Alias("join-opinion")]
 public sealed record JoinOpinion(Actor Actor, int Round, [property: Id(0)] string Opinion) : RoundMove(Actor, Round);
 
@@ -99,9 +101,8 @@ public sealed record JoinOpinion(Actor Actor, int Round, [property: Id(0)] strin
 public sealed record WithdrawOpinion(Actor Actor, int Round, [property: Id(0)] string Opinion)
     : RoundMove(Actor, Round);
 
-/// <param name="More">
-/// Deal an opinion even where Hub would pause: after the tenth judgment, or to wait for late opinions.
-/// </param>
+/// <summary>Asks to be dealt (shown) the next of the others' opinions to judge.</summary>
+/// <param name="More">Go on after the ten judgments asked of each member, or while waiting for late opinions.</param>
 [GenerateSerializer, Immutable, Alias("deal-opinion")]
 public sealed record DealOpinion(Actor Actor, int Round, [property: Id(0)] bool More = false) : RoundMove(Actor, Round);
 
@@ -140,8 +141,9 @@ public sealed record OwnOpinion(
 /// <summary>One member's view of a running round. It never says how they judged.</summary>
 /// <param name="Judged">By this person, skipped ones included.</param>
 /// <param name="Last">The one whose judgment can still be changed.</param>
-/// <param name="Unread">Opinions that lack their first ten judgments, and that this person could judge.</param>
+/// <param name="Unread">Opinions that this person could judge, and that fewer than ten people have judged.</param>
 /// <param name="Left">All that this person could still judge.</param>
+/// <param name="People">How many have written, joined or judged an opinion so far.</param>
 [GenerateSerializer, Immutable, Alias("round-hand")]
 public sealed record RoundHand(
     [property: Id(0)] int People,

@@ -25,7 +25,8 @@ public static class RoundLimits
     public const int MaxOpinions = 60_000;
 
     /// <summary>
-    /// The device's key proves who wrote an opinion. A shorter one could be guessed by somebody else.
+    /// In characters. A device sends a random key with an opinion, and later proves authorship with it. A shorter one
+    /// could be guessed by somebody else.
     /// </summary>
     public const int MinKeyLength = 16;
 
@@ -38,8 +39,8 @@ public static class RoundLimits
     public const int Leading = 10;
 
     /// <summary>
-    /// The smallest group that hides a person. Fewer judgments show no counts, fewer judges give no order, and unsigned
-    /// opinions are released at least this many at a time.
+    /// The smallest group that hides a person. An opinion with fewer judgments shows no counts. A round with fewer
+    /// judges is not ranked. Opinions that their authors chose not to sign are released at least this many at a time.
     /// </summary>
     public const int MinAnonymousGroup = RoomLimits.MinBallots;
 
@@ -50,15 +51,15 @@ public static class RoundLimits
     public const int MinPossibleAuthors = 3;
 
     /// <summary>
-    /// A member who is typing is offered an existing opinion if the texts share this many pairs of characters. 末班车
-    /// has two.
+    /// A member who is typing is offered an existing opinion if the texts share this many pairs of adjacent characters.
+    /// 末班车 has two: 末班 and 班车.
     /// </summary>
     public const int PairsToOffer = 2;
 
     /// <summary>
-    /// The chair is shown all similar opinions for merging, not only the best three, so the texts must share more
-    /// pairs, and also the share of pairs below.
+    /// The shared pairs needed to suggest a merge. It is stricter, because the chair sees every match.
     /// </summary>
     public const int PairsToMerge = 3;
+    /// <summary>To suggest a merge, the shared pairs must also be this share of all pairs in the two texts.</summary>
     public const double LikenessToMerge = 0.05;
 }

@@ -5,8 +5,9 @@ namespace Grains.Gatherings;
 /// <summary>
 /// The rules of one running round of opinions. Each member writes one opinion or joins somebody else's, and is then
 /// dealt the others' opinions one by one, to agree, disagree or skip. An opinion is unsigned unless its author adds
-/// their name, and others see it only once it is released. This class changes the round's secret state and adds the
-/// database writes to a <see cref="UnitOfWork"/>. The caller has checked that the member may take part.
+/// their name, and others see it only once it is released. A "card" is an opinion: waiting until its release, and then
+/// in play unless hidden or withdrawn. This class changes the round's secret state and adds the database writes to a
+/// <see cref="UnitOfWork"/>. The caller has checked that the member may take part.
 /// </summary>
 internal sealed class RoundPlay(string gathering, int round, RoundSecrets secrets, Random random)
 {
@@ -112,11 +113,11 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
         if (secrets.Find($"{key:x16}") is { } known)
         {
             // This is a retry. The answer shows what is stored, even if the opinion has been withdrawn since. It is a
-            // conflict only if the key is that of another author, who still has the opinion.
+            // conflict only if the key is that of another author, who still has the opinion. Owners counts the author
+            // and those who joined.
             var isStillItsAuthors = known.Text is not null && known.Owners > known.Joined;
-            return !isStillItsAuthors || (known == participant.Own && !participant.HasJoined)
-                ? null
-                : CommonRefusals.Conflict;
+            var isOwn = known == participant.Own && !participant.HasJoined;
+            return isStillItsAuthors && !isOwn ? CommonRefusals.Conflict : null;
         }
 
         var text = PlainText.Clean(give.Text);
@@ -139,6 +140,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
 
         (card.Text, card.Author) = (text, give.Named ? give.Actor.Member : null);
         participant.Adopt(card);
+        // A signed opinion is shown at once, unless too few people would remain as possible authors of unsigned ones.
         if (!give.Named)
         {
             ReleaseFullBatch(work);
@@ -259,6 +261,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
             return null;
         }
 
+        // Counting from 0 lifts both pauses. Deal opinions that lack judgments first, and then likely leaders.
         var judged = wantsMore ? 0 : participant.Seen.Length;
         var holdsBack = IsWriting && ReservesJudgments && judged >= RoundLimits.TargetJudgments / 2;
         participant.SetDealt(
@@ -270,6 +273,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
         return null;
     }
 
+    /// <summary>The opinions most like the typed text, judged by shared pairs of adjacent characters.</summary>
     private OpinionText[] FindSimilar(string typed)
     {
         var pairs = PairSet.Create(typed);

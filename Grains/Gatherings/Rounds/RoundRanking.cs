@@ -2,8 +2,15 @@ using Dapper;
 
 namespace Grains.Gatherings;
 
-/// <summary>A row of <c>opinion</c>. Its counts include those who joined it.</summary>
-/// <param name="Standing">Its rank at the close: 0 if the round has no order, and null if no ranks are stored.</param>
+/// <summary>
+/// A row of <c>opinion</c>. Members can join an opinion (take it as their own), and judge others' opinions. Seen counts
+/// judgments and skips. Judged and Agreed include those who joined, and are null below five, for anonymity. Batch
+/// groups the opinions released together, Picked adds it to the minutes, and Dispute is its author's objection to a
+/// hiding.
+/// </summary>
+/// <param name="Standing">
+/// Its rank at the close: 0 if the round has no order, and null while it runs or if it predates stored ranks.
+/// </param>
 [method: ExplicitConstructor]
 public sealed record OpinionRow(
     string Id,
@@ -170,18 +177,21 @@ public sealed class RoundRanking
         return new FoundOpinion(View(opinion, isOfficer), head == opinion ? null : View(head, isOfficer));
     }
 
+    /// <summary>
+    /// Lower-ranked opinions that could be merged into this one, by shared pairs of adjacent characters.
+    /// </summary>
     public OpinionText[] FindSimilarBelow(string id)
     {
-        var (place, pairs) = (_positions[id], _pairs.Value);
+        var (position, pairs) = (_positions[id], _pairs.Value);
         return
         [
             .. Enumerable
-                .Range(place, _standing.Length - place)
-                .Where(at => pairs[at].Shared(pairs[place - 1]) >= RoundLimits.PairsToMerge)
+                .Range(position, _standing.Length - position)
+                .Where(at => pairs[at].Shared(pairs[position - 1]) >= RoundLimits.PairsToMerge)
                 .Where(at =>
-                    pairs[at].IsLike(pairs[place - 1], RoundLimits.LikenessToMerge) && !HasReply(_standing[at].Id)
+                    pairs[at].IsLike(pairs[position - 1], RoundLimits.LikenessToMerge) && !HasReply(_standing[at].Id)
                 )
-                .OrderByDescending(at => pairs[at].Like(pairs[place - 1]))
+                .OrderByDescending(at => pairs[at].Like(pairs[position - 1]))
                 .Select(at => new OpinionText(_standing[at].Id, _standing[at].Text)),
         ];
     }
@@ -191,11 +201,11 @@ public sealed class RoundRanking
     /// </summary>
     private static Dictionary<string, int> PlacesOf(OpinionRow[] standing)
     {
-        var doubtfulUpTo = standing.Where(static it => it.Judged is null).Max(static it => (double?)it.MaxSupport)
+        var bestUncounted = standing.Where(static it => it.Judged is null).Max(static it => (double?)it.MaxSupport)
             ?? -1;
         return standing
             .Index()
-            .Where(it => it.Item.Standing is { } rank ? rank > 0 : it.Item.Support > doubtfulUpTo)
+            .Where(it => it.Item.Standing is { } rank ? rank > 0 : it.Item.Support > bestUncounted)
             .GroupBy(static it => it.Item.Standing ?? it.Item.Support)
             .SelectMany(static equals => equals.Select(it => (it.Item.Id, equals.First().Index + 1)))
             .ToDictionary();

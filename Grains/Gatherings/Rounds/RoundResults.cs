@@ -12,8 +12,8 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
     private const int AlikeInList = 3;
 
     /// <summary>
-    /// How long a result is cached, because a whole room requests it within seconds. The round's version is part of the
-    /// cache key, so only members' names can be this stale.
+    /// How long a result is cached, because a whole room requests it within seconds. The cache key includes the round's
+    /// row, and with it its version, so only members' names can be this stale.
     /// </summary>
     private static readonly TimeSpan CacheLifetime = TimeSpan.FromSeconds(10);
 
@@ -37,7 +37,7 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
         Array.ConvertAll(await GetRankings(gathering), ranking =>
             ranking.IsShownTo(isOfficer) && !ranking.Round.IsRunning
                 ? ranking.Recorded()
-                : ranking.Page(OpinionList.Leading, 0, 0, isOfficer: false)
+                : ranking.Page(OpinionList.Leading, after: 0, count: 0, isOfficer: false)
         );
 
     /// <summary>Each round that has ended, with every opinion that is not hidden.</summary>
@@ -54,8 +54,8 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
             : null;
 
     /// <summary>
-    /// Similar opinions that the chair could merge, for one page of the leading list. Opinions without any are left
-    /// out.
+    /// For one page of the leading list, the similar, lower-ranked opinions that the chair could merge into each.
+    /// Opinions without any are left out, and the result is empty while the round runs.
     /// </summary>
     /// <param name="only">Search for this one opinion instead, and return as many as can be merged at once.</param>
     public async Task<AlikeOpinions[]?> Alike(string gathering, int round, int after, string? only)
@@ -149,6 +149,8 @@ public sealed class RoundResults(HubDatabase database, OpinionReplies replies) :
 
     private async Task<RoundRanking> Read(string gathering, RoundRow round)
     {
+        // Batch 0 is not released to the room yet. "joined" counts those who took the opinion as their own. Rows stored
+        // without a rank (standing) do not include them in their counts, so they are added here.
         var opinions = await database.Query<OpinionRow>(
             $"""
             select o.id, o.text, o.author, m.name as author_name, o.batch, o.joined, o.seen, o.standing,

@@ -4,7 +4,10 @@ using System.Text;
 
 namespace Grains.Gatherings;
 
-/// <summary>An opinion of a running round, with its secret counts.</summary>
+/// <summary>
+/// An opinion of a running round, with its secret counts. A member writes it, it is released to the room, and it is
+/// then dealt (shown) to others to judge. A member can also join it instead of writing their own.
+/// </summary>
 /// <param name="place">Its number in the round's encrypted state, from 1.</param>
 public sealed class OpinionCard(long key, int place)
 {
@@ -20,6 +23,7 @@ public sealed class OpinionCard(long key, int place)
 
     /// <summary>How many members have it as their own opinion, by writing or joining it.</summary>
     public int Owners { get; set; }
+    /// <summary>The <see cref="Owners"/> other than its author.</summary>
     public int Joined { get; set; }
 
     /// <summary>
@@ -39,7 +43,9 @@ public sealed class OpinionCard(long key, int place)
 
     /// <summary>Null unless the author chose to sign it.</summary>
     public string? Author { get; set; }
+    /// <summary>The text's pairs of adjacent characters, to find similar opinions.</summary>
     public PairSet Pairs => field ??= PairSet.Create(Text!);
+    /// <summary>The text without differences of spacing and punctuation, to find identical opinions.</summary>
     public string Wording => field ??= Folded.Wording(Text!);
     public bool IsReleased { get; set; }
     public bool IsWaiting => !IsReleased && Text is not null;
@@ -60,7 +66,9 @@ public sealed class RoundParticipant
     private readonly List<ushort> _seen = [];
 
     public OpinionCard? Own { get; private set; }
+    /// <summary>Whether <see cref="Own"/> was written by somebody else.</summary>
     public bool HasJoined { get; private set; }
+    /// <summary>How many opinions they have submitted, including withdrawn ones.</summary>
     public byte Writes { get; set; }
     public OpinionCard? Dealt { get; set; }
     public OpinionCard? Last { get; set; }
@@ -102,8 +110,9 @@ public sealed class RoundParticipant
 
 /// <summary>
 /// The secret state of a running round of opinions: each opinion's counts, and what each member has written and judged.
-/// It is serialised into one encrypted value (the "seal"), whose key is destroyed when the round closes (ADR 9). Every
-/// field has a fixed width, so that the seal's length reveals nothing about a judgment or a text.
+/// It is serialised into one encrypted value (the "seal"), whose key is destroyed when the round closes (ADR 9). The
+/// store does the encrypting. Every field has a fixed width, so the length reveals how much was written and judged, but
+/// not what.
 /// </summary>
 public sealed class RoundSecrets
 {
@@ -212,7 +221,7 @@ public sealed class RoundSecrets
             secrets.People += participant.TookPart ? 1 : 0;
         }
 
-        // Seals of an earlier format end here, because they kept waiting opinions in rows.
+        // Older seals have the same Format but end here, because they kept waiting opinions in rows.
         var hasMore = seal.Length - reader.BaseStream.Position >= sizeof(int);
         for (var waiting = hasMore ? reader.ReadInt32() : 0; waiting > 0; waiting--)
         {

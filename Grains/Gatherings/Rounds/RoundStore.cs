@@ -3,8 +3,8 @@ namespace Grains.Gatherings;
 /// <summary>The rounds of a gathering as they are stored.</summary>
 /// <param name="Box">The secret state of the running round. Null if none runs, or if it cannot be decrypted.</param>
 /// <param name="Unanswered">
-/// Opinions whose rows were committed although the encrypted state was not kept. Their authors never got an
-/// acknowledgement, so they are deleted.
+/// Opinions whose rows were committed although the secret state was not kept. Their authors never got an
+/// acknowledgement, so the room deletes them.
 /// </param>
 public sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundSecrets? Box, string[] Unanswered);
 
@@ -26,6 +26,7 @@ internal sealed class RoundStore(HubDatabase database)
             return new StoredRounds(rounds, null, []);
         }
 
+        // The secret state is stored as one encrypted value, a "seal", in the same table as anonymous polls' counts.
         var seals = await PollSeals.From(database).Read(gathering, cancellation);
         var seal = seals.GetValueOrDefault(new OpinionRows(gathering, running.Number).SealName);
         if (seal is null || RoundSecrets.Open(seal) is not { } secrets)
@@ -33,7 +34,8 @@ internal sealed class RoundStore(HubDatabase database)
             return new StoredRounds(rounds, null, []);
         }
 
-        var unanswered = new List<string>();
+        // Fill in each opinion (card) of the secret state from its row. A batch number means that members can see it.
+        var unacknowledged = new List<string>();
         foreach (var (id, text, author, batch, hiddenBy) in await Opinions(gathering, running.Number, cancellation))
         {
             if (secrets.Find(id) is { } card)
@@ -43,11 +45,11 @@ internal sealed class RoundStore(HubDatabase database)
             }
             else
             {
-                unanswered.Add(id);
+                unacknowledged.Add(id);
             }
         }
 
-        return new StoredRounds(rounds, secrets, [.. unanswered]);
+        return new StoredRounds(rounds, secrets, [.. unacknowledged]);
     }
 
     /// <summary>Null if nothing has changed since that revision.</summary>

@@ -83,7 +83,11 @@ public sealed record OpinionHiding(
     [property: Id(2)] string? Upheld
 );
 
-/// <summary>An opinion with its counts, which are absent while the round runs and where fewer than five have judged it.</summary>
+/// <summary>
+/// An opinion from a round: members answer the chair's question or join (adopt) another's answer, and are then dealt
+/// (shown) others' answers to judge: agree, disagree or skip. It has its counts, which are absent while the round runs
+/// and where fewer than five have judged it.
+/// </summary>
 /// <param name="Text">Of a hidden one, only officers get the text and the counts.</param>
 [GenerateSerializer, Immutable, Alias("opinion-view")]
 public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] string Text)
@@ -107,7 +111,7 @@ public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] 
     [Id(5)]
     public int? Agreed { get; init; }
 
-    /// <summary>Too few have judged it for the share to be trusted.</summary>
+    /// <summary>Fewer than 30, and under half of the participants, judged it. The share is then unreliable.</summary>
     [Id(6)]
     public bool IsFew { get; init; }
 
@@ -115,7 +119,7 @@ public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] 
     [Id(7)]
     public int AlsoSaid { get; init; }
 
-    /// <summary>The opinions that were merged into it, in Hub's order, each with its own counts.</summary>
+    /// <summary>The opinions that were merged into it, in order of rank, each with its own counts.</summary>
     [Id(8)]
     public OpinionView[] Merged { get; init; } = [];
 
@@ -132,10 +136,12 @@ public sealed record OpinionView([property: Id(0)] string Id, [property: Id(1)] 
 }
 
 /// <summary>A round with some of its opinions.</summary>
-/// <param name="People">Absent while it runs, and if its judgments were lost.</param>
+/// <param name="People">How many took part. Absent while it runs, and if a failure lost its judgments.</param>
 /// <param name="LeastSeen">
 /// Every opinion that is not hidden was dealt to at least this many members. Absent below five.
 /// </param>
+/// <param name="Total">The number of all its opinions.</param>
+/// <param name="Divisive">The number of opinions on which the smaller side has at least 40%.</param>
 [GenerateSerializer, Immutable, Alias("round-view")]
 public sealed record RoundView(
     [property: Id(0)] int Number,
@@ -154,6 +160,7 @@ public sealed record RoundView(
     public int? Next { get; init; }
 }
 
+/// <summary>The lists of a round. Leading has all opinions that are neither hidden nor merged, by rank.</summary>
 public enum OpinionList
 {
     Leading,
@@ -164,7 +171,7 @@ public enum OpinionList
 /// <param name="MergedInto">The opinion that it was merged into, if any.</param>
 public sealed record FoundOpinion(OpinionView Opinion, OpinionView? MergedInto);
 
-/// <summary>The ids and texts of the opinions that may say the same as this one, and stand behind it.</summary>
+/// <summary>The ids and texts of the opinions that may say the same as this one, and rank below it.</summary>
 /// <param name="Alike">The closest of them.</param>
 /// <param name="Total">How many there are.</param>
 public sealed record AlikeOpinions(string Opinion, OpinionText[] Alike, int Total);

@@ -1,9 +1,10 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Checks whether signed minutes list a round's opinions in a wrong order, so that officers can be asked to amend them.
-/// This only affects rounds that an earlier release stored without ranks. Their lists put opinions without counts last,
-/// numbered them arbitrarily, ignored members who had joined an opinion, and kept copies of one text apart.
+/// Checks whether signed minutes list the opinions of a round (members' answers to the chair's question) in a wrong
+/// order, so that officers can be asked to amend them. This only affects rounds that an earlier release stored without
+/// ranks. Their lists put opinions without counts last, numbered them arbitrarily, ignored members who had joined
+/// (adopted) an opinion, and kept copies of one text apart.
 /// </summary>
 public sealed class SignedRankingCheck(RoundResults results) : IFeature
 {
@@ -14,6 +15,7 @@ public sealed class SignedRankingCheck(RoundResults results) : IFeature
     {
         foreach (var round in signed.Body.Record?.Discussion?.Rounds ?? [])
         {
+            // The pattern selects a round stored without ranks: the first of its listed opinions has none.
             if (
                 await results.GetRanking(gathering, round.Number) is { Standing: [{ Standing: null }, ..] } ranking
                 && IsWrong(round, ranking)
@@ -38,15 +40,16 @@ public sealed class SignedRankingCheck(RoundResults results) : IFeature
             .Where(static it => it.Place <= RoundLimits.Leading)
             .Min(it => ranking.Find(it.Id)?.Support);
 
+        // The ranking's Judged includes those who joined, so a different signed count has left them out.
         var lacksJoins = placed.Any(it => it.Judged != ranking.Find(it.Id)!.Judged);
-        var lacksLeader = ranking.Standing.Any(it =>
+        var omitsJoinedOpinionAboveLeaders = ranking.Standing.Any(it =>
             it.Joined > 0 && it.Support > weakestLeader && !listed.Contains(it.Id)
         );
-        // A single opinion without a place is certainly the last.
-        var isByChance =
+        // The minutes number an opinion that the ranking cannot place. A single such opinion is certainly the last.
+        var isNumberedArbitrarily =
             ranking.Standing.Count(it => ranking.PlaceOf(it.Id) is null) > 1
             && placed.Any(it => ranking.PlaceOf(it.Id) is null);
         var hasCopies = shown.DistinctBy(static it => Folded.Wording(it.Text)).Count() < shown.Length;
-        return lacksJoins || lacksLeader || isByChance || hasCopies;
+        return lacksJoins || omitsJoinedOpinionAboveLeaders || isNumberedArbitrarily || hasCopies;
     }
 }

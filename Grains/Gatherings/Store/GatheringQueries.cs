@@ -85,6 +85,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     /// </summary>
     public async Task<GatheringScope[]> GetPossibleScopes(Actor actor, CancellationToken cancellation)
     {
+        // An officer with a post outside their home node may see gatherings anywhere, so any gathering counts for them.
         var names = await database.Query<string>(
             $"""
             select distinct case when g.state = 'Open' then 'Live' else 'Planned' end from gathering g
@@ -254,7 +255,11 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 
     /// <summary>
     /// Returns an SQL condition that is true if the gathering <c>g</c> is for this member. A frozen roster decides
-    /// that. Before the freeze, the member's offices, memberships and category do.
+    /// that. Before the freeze, the member's offices, memberships and category do. The alternatives are, in order: on
+    /// the frozen roster; the minute-taker; invited by a list (Invitation is null otherwise); a committee member at its
+    /// meeting; an officer whose home branch is elsewhere; a home member; a member in another way, such as an
+    /// enterprise's seat or a life group. A path ends in '/', and '0' follows '/', so swapping them gives the end of
+    /// its subtree's range.
     /// </summary>
     public static Sql Covers(string member) =>
         $"""

@@ -19,6 +19,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
 
     public Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation)
     {
+        // Records who sent the summons, like any other command.
         var commandRecord = CommandWrite.Made(info.Summoner, info.SummonedAt, info.Id);
         return database.WriteAsync(
             async (_, transaction) =>
@@ -29,11 +30,12 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                     await transaction.Execute(commandRecord);
                 }
 
-                if (created && info.OpensAt > info.SummonedAt)
+                if (created && info.WasPlanned())
                 {
                     await StoreUnits(transaction, info);
                 }
 
+                // A meeting that counts for an earlier year queues a recount of the branch's duties.
                 if (created && info.EarlierYear() is not null)
                 {
                     await transaction.Execute(DutyTouch.Row(info.Id, null, DutyTouch.GatheringTurn));
@@ -45,24 +47,24 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
     }
 
+    /// <summary>
+    /// Inserts the gathering with an empty log (head 0) under the random id <paramref name="epoch"/>.
+    /// </summary>
     public static Sql Insert(GatheringInfo info, GatheringTerms terms, string epoch) =>
         $"""
             insert into gathering (
-                id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at,
-                    summoned_at,
-                state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen,
-                sms, emergency, place, guests, proceedings, recorder, activity, trial, for_year)
+                id, node, node_path, node_name, subtree, type, topic,
+                activists, summoner, summoner_name, opens_at, summoned_at,
+                state, opened_at, closes_at, closed_at, slow_seconds,
+                epoch, head, fence, alive_at, frozen,
+                sms, emergency, place, guests, proceedings,
+                recorder, activity, trial, for_year)
             values (
-                {info.Id}, {info.Node}, {info.NodePath}, {info.NodeName}, {info.Subtree},
-                {info.Type},
-                    {info.Topic},
-                {info.Activists}, {info.Summoner}, {info.SummonerName}, {info.OpensAt},
-                    {info.SummonedAt},
-                {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch},
-                0, 0,
-                    {info.SummonedAt}, 0,
-                {info.Sms}, {info.Emergency?.ToString() ?? ""}, {info.Place}, {info.Guests},
-                {terms.Proceedings.ToJson()},
+                {info.Id}, {info.Node}, {info.NodePath}, {info.NodeName}, {info.Subtree}, {info.Type}, {info.Topic},
+                {info.Activists}, {info.Summoner}, {info.SummonerName}, {info.OpensAt}, {info.SummonedAt},
+                {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds},
+                {epoch}, 0, 0, {info.SummonedAt}, 0,
+                {info.Sms}, {info.Emergency?.ToString() ?? ""}, {info.Place}, {info.Guests}, {terms.Proceedings.ToJson()},
                 {terms.Proceedings.Recorder?.Member}, {info.Activity}, {info.Trial}, {info.ForYear})
             on conflict do nothing
             """;
@@ -126,6 +128,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
     }
 
+    /// <summary>Builds lines for the invited among these members. Invitation reads the aliases g and m.</summary>
     public Task<IReadOnlyList<RosterLine>> Newcomers(
         string gathering,
         string[] members,
@@ -141,7 +144,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
-    /// <summary>For a gathering that spans several units, stores which organisations it covers now.</summary>
+    /// <summary>Stores which units the gathering spans now. A gap is one without a secretary or deputy.</summary>
     private static async Task StoreUnits(DbTransaction transaction, GatheringInfo info)
     {
         if (info.Type.SpansUnits())
@@ -224,7 +227,8 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             .Reverse()
             .Select(node => rules.FirstOrDefault(row => row.Node == node))
             .FirstOrDefault(static row => row is not null);
-        return new RulesRows(nearest, rules.FirstOrDefault(row => row.Node == info.Node)?.Version ?? 0, consents);
+        var latestOwnVersion = rules.FirstOrDefault(row => row.Node == info.Node)?.Version ?? 0;
+        return new RulesRows(nearest, latestOwnVersion, consents);
     }
 
     public async Task<FlagRows> Flags(string gathering, CancellationToken cancellation) =>
@@ -296,7 +300,8 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             cancellation
         );
 
-    // The range from "g-" to "g." selects the ids that begin with "g-", which are those of gatherings.
+    // These gatherings need a tick. The range from "g-" to "g." selects the ids that begin with "g-", which are those
+    // of gatherings.
     public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
         database.Query<string>(
             $"""

@@ -116,7 +116,9 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     /// <summary>At most one per poll and member. A second secret ballot is a bug, and fails the commit.</summary>
     public IReadOnlyList<Ballot> Ballots { get; init; } = [];
 
-    /// <summary>The total counts of anonymous polls, at most one for each poll.</summary>
+    /// <summary>
+    /// The totals of anonymous polls, which PollSeals encrypts. Null counts end a poll and delete them.
+    /// </summary>
     public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
 
     /// <summary>The infrequent writes, such as terms, excuses, minutes, flags and posting rules.</summary>
@@ -125,15 +127,19 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     /// <summary>What a vote changes outside the room.</summary>
     public IReadOnlyList<RelationWrites> Relations { get; init; } = [];
 
+    /// <summary>Rows to reinsert, so that their physical order does not reveal when each was added.</summary>
     internal (UnorderedTable Table, Sql Where)[] Rewrites { get; init; } = [];
 
+    /// <summary>The log that the batch continues. Two batches of one log never share a transaction.</summary>
     public override string Sequence => Gathering;
 
     /// <summary>Whether the journal may delay the batch briefly, to share a transaction with others.</summary>
     public override bool CanWait => BelowItem || RoomId.IsChat(Gathering) || AreFewArrivals;
 
+    /// <summary>How many people wait for the batch. Each attendance mark is one person coming or going.</summary>
     public override int Callers => Math.Max(1, Marks.Count);
 
+    /// <summary>The batch holds only a few marks. A larger one already serves many people in one transaction.</summary>
     private bool AreFewArrivals =>
         Marks.Count is > 0 and < FewArrivals
         && Entries.Count + Reactions.Count + Ballots.Count + OtherWrites.Count == 0;
@@ -148,6 +154,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
             _ => AdvanceGathering,
         };
 
+    /// <summary>By how many entries the log grows.</summary>
     public override int Growth => Entries.Count;
 
     public override void Check() => CheckDense(Entries, Head, static entry => entry.Seq);

@@ -9,6 +9,7 @@ namespace Grains.Gatherings;
 public interface IGatheringStore
 {
     /// <summary>Inserts a planned gathering with an empty log. Returns false if the id already exists.</summary>
+    /// <param name="epoch">A random id of the log. Unlike the fencing token, it does not change with each load.</param>
     Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation);
 
     /// <summary>
@@ -17,15 +18,18 @@ public interface IGatheringStore
     /// </summary>
     Task<GatheringRow?> TakeFence(string gathering, CancellationToken cancellation);
 
-    /// <summary>Reads the row without raising the token. It is called only while the disk is full.</summary>
+    /// <summary>
+    /// Reads the row without raising the token, while the disk is full. The SQL store overrides this default, which
+    /// suits only a store in memory.
+    /// </summary>
     Task<GatheringRow?> Read(string gathering, CancellationToken cancellation) => TakeFence(gathering, cancellation);
 
     /// <summary>Returns the roster. The first call stores it from the current memberships, for good.</summary>
     Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation);
 
     /// <summary>
-    /// Builds roster lines for those of the members who are invited, for a gathering that lists people as they arrive,
-    /// such as a joint activity (联合活动).
+    /// Some gatherings, such as a joint activity (联合活动), add people to the roster only when they arrive. This
+    /// builds the lines for those of the members who are invited, and stores nothing.
     /// </summary>
     Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation);
 

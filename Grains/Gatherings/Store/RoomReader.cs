@@ -14,7 +14,8 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     /// <summary>The last change to members' rights that the list of voters reflects.</summary>
     private long? _lastRightsChange;
 
-    // These are resolved on use, because most gatherings neither vote nor split into groups.
+    // These are resolved on use, because most gatherings neither vote nor split into groups. The vote store also has
+    // the meeting policy, whose Grace is how long a disconnected member stays inside.
     private IVoteStore VoteStore => services.GetRequiredService<IVoteStore>();
     private Breakouts Breakouts => services.GetRequiredService<Breakouts>();
     private RoundStore Rounds => new(services.GetRequiredService<HubDatabase>());
@@ -55,7 +56,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
     /// <summary>
     /// Whether the actor lost their place on the roster before the meeting ended, because their office or membership
-    /// ended.
+    /// ended. The room tests their rights now, and the query that they had already lost them at the close.
     /// </summary>
     public async ValueTask<bool> HadLapsedByTheEnd(Room room, Actor actor) =>
         room.HasLapsed(actor)
@@ -142,6 +143,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
     private async Task LoadHistory(Room room, long head, CancellationToken cancellation)
     {
+        // The roster is already frozen here, so FreezeRoster only returns it.
         room.Attendance.Load(room.Terms.HasRoster() ? await store.FreezeRoster(room.Info, cancellation) : []);
         await store.Replay(room.Id, 0, head, Apply, cancellation);
         foreach (var mark in await store.Marks(room.Id, cancellation))
@@ -188,8 +190,8 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
     }
 
     /// <summary>
-    /// If somebody else wants to take the chair or close a meeting that votes, checks whether the chair still holds
-    /// office.
+    /// In a kind of meeting that votes, checks whether the chair still holds office. That is needed only when somebody
+    /// else wants to pass on the chair or to close the meeting.
     /// </summary>
     private async ValueTask ReadChair(Room room, RoomCommand[] commands)
     {

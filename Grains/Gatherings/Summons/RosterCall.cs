@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// except the author. The phones of members who are inside the meeting do not ring.
 /// </summary>
 /// <param name="Absent">
-/// Members who are not inside. Their open pages get a push; the others see the message itself.
+/// Members who are not inside. After the commit, <see cref="UnitOfWork.NotifyMembers"/> pushes to their open pages.
 /// </param>
 public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, string[] Absent) : IRoomWrite
 {
@@ -22,6 +22,7 @@ public sealed record RosterCall(long Seq, string Author, DateTimeOffset At, stri
     {
         var eventId = $"{gathering}/{Seq}";
         Sql members = $"select member from roster_line where gathering = {gathering} and member <> {Author}";
+        // InboxLines.Add calls each selected member "whom". Sql.May allows for there being none.
         Sql ringAt = $"case when whom.member in ({Seated(gathering)}) then null else {At} end";
         return Sql.May(InboxLines.Add(members, eventId, Urgency.Soon, gathering, At, ringAt));
     }

@@ -101,6 +101,9 @@ public sealed class Summoning(
         return paths.Length == 0 ? [] : [.. await database.Query<string>($"select id from node where path in {paths}")];
     }
 
+    /// <summary>
+    /// Whether the actor may call any meeting: by post, as secretary or stand-in, or for a grid's centre.
+    /// </summary>
     public static bool MaySummon(Actor actor, string path) =>
         Rights.AuthorizeSummon(actor, path) is null || Rights.Chairs(actor, path) || Rights.LeadsCentreOf(actor, path);
 
@@ -109,18 +112,18 @@ public sealed class Summoning(
     {
         var now = clock.Now();
         return new GatheringInfo(
-            "",
+            Id: "",
             node.Id,
             node.Path,
             node.Name,
             Subtree: false,
             type,
-            "",
+            Topic: "",
             Activists: false,
             actor.Member,
             actor.Name,
-            now,
-            now
+            OpensAt: now,
+            SummonedAt: now
         );
     }
 
@@ -139,7 +142,8 @@ public sealed class Summoning(
         var info = BuildInfo(actor, node, type) with { OpensAt = heldAt };
         var committee = Rosters.PastLines(info);
         refusal = Validate(actor, node, type, await database.First<int>($"select count(*) from ({committee}) past"));
-        return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < info.SummonedAt
+        var now = info.SummonedAt;
+        return refusal == GatheringRefusals.KindSmallCommittee && heldAt.AddDays(1) < now
             ? refusal with
             {
                 Zh =
@@ -152,7 +156,7 @@ public sealed class Summoning(
 
     /// <summary>Refuses a meeting that another officer has planned already.</summary>
     public async Task<Refusal?> ValidateNoDuplicate(GatheringInfo info) =>
-        info.OpensAt > info.SummonedAt
+        info.WasPlanned()
         && await database.First<string>(
             $"""
             select summoner_name from gathering
@@ -240,7 +244,7 @@ public sealed class Summoning(
         ];
     }
 
-    /// <summary>The roster of a meeting that was held without the hub.</summary>
+    /// <summary>The roster of a past meeting. If that day's is unknown, it is derived from today's.</summary>
     public async Task<Sql> PastRoster(GatheringInfo info) =>
         await database.First<string>($"select member from ({Rosters.PastLines(info)}) past where expected = 1 limit 1")
             is not null
@@ -249,8 +253,10 @@ public sealed class Summoning(
 
     public async Task<MeetingPreview> Preview(GatheringInfo info)
     {
-        var lines = info.OpensAt < info.SummonedAt ? await PastRoster(info) : Rosters.Lines(info);
-        // One statement for the counts and the names, because finding the roster is what takes the time.
+        var isPast = info.OpensAt < info.SummonedAt;
+        var lines = isPast ? await PastRoster(info) : Rosters.Lines(info);
+        // One statement for the counts and the names, because finding the roster is what takes the time. "listed" is
+        // everybody on it, and "expected" those who must attend. Voters omit those granted a vote only by policy.
         var rows = await database.Query<PreviewRow>(
             $"""
             with roster as materialized ({lines})
@@ -355,6 +361,10 @@ public sealed class Summoning(
             return request.Unit is null ? changes : changes.Must(GridCentreRows.Add(grid, request.Unit));
         });
 
+    /// <summary>
+    /// Checks the right to call anything here, that the organisation can hold this kind, and the right to call this
+    /// kind. A kind that votes skips the first check, because the last has its own rule and refusal for it.
+    /// </summary>
     private Refusal? Validate(Actor actor, NodeRow node, GatheringType type, int committee) =>
         !MaySummon(actor, node.Path) && !type.HoldsVotes()
             ? Rights.AuthorizeSummon(actor, node.Path)

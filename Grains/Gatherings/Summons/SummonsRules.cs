@@ -1,8 +1,8 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Validates a summons, the request that creates a meeting: the caller's right, the id, the topic, the length and the
-/// opening time. It also recognises a retry of a summons that was already stored.
+/// Validates a summons, the request that creates a meeting: the caller's right, the limits on a trial (practice run),
+/// the id, the topic, the length and the opening time. It also recognises a retry of a summons that was already stored.
 /// </summary>
 internal static class SummonsRules
 {
@@ -27,8 +27,10 @@ internal static class SummonsRules
             _ when request.Id != id || !RoomId.IsWellFormed(id, RoomKind.Meeting) => GatheringRefusals.Id,
             _ when PlainText.CodePoints(request.Topic) is 0 or > RoomLimits.TopicCodePoints =>
                 GatheringRefusals.TopicMissing,
+            // A clerk may plan a meeting that votes, but only its chair may start one at once.
             _ when startsVotingMeetingNow && !Rights.Chairs(actor, request.NodePath) => AgendaRefusals.ClerkPlans,
             _ when length < MinLength || length > request.Type.MaxLength() => GatheringRefusals.LengthOutOfRange,
+            // One refusal serves both ends: its text gives the whole allowed range.
             _ when !isRepeat && request.OpensAt < now - OpensAtSlack => GatheringRefusals.OpensAtPast,
             _ when request.OpensAt > now + RoomLimits.PlanAhead => GatheringRefusals.OpensAtPast,
             _ => null,

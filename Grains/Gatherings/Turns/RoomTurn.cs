@@ -15,6 +15,8 @@ namespace Grains.Gatherings;
 /// log. A full disk is different: the grain then reloads and stays, so that people keep their seats and can go on
 /// reading.
 /// </remarks>
+/// <typeparam name="TState">The grain's state in memory.</typeparam>
+/// <typeparam name="TWork">One turn's pending changes. The owner creates it (Begin) and packs it (Seal).</typeparam>
 public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> owner, IJournal journal, ILogger log)
     where TState : class
 {
@@ -61,6 +63,7 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
     /// <summary>Replaces the state with what is stored. If that cannot be read, the grain deactivates.</summary>
     public async Task Reload()
     {
+        // The owner takes over from the old state what is never stored, such as the connected devices.
         (var discarded, State) = (State, null);
         try
         {
@@ -116,7 +119,8 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
 
     /// <summary>
     /// Decides the commands in order and commits them together. A command that throws is refused, and the others are
-    /// decided again. A repeated <paramref name="id"/> gets the first answers.
+    /// decided again. A repeated <paramref name="id"/> gets the first answers. <paramref name="node"/> is the web node
+    /// that sent them; other turns have none ("").
     /// </summary>
     public async Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands, BatchId id, Preparation prepare)
     {
@@ -156,8 +160,8 @@ public sealed partial class RoomTurn<TState, TWork>(ILogOwner<TState, TWork> own
                 });
                 batch.Settle(await CommitAndPublish(state, work));
             }
-            // A database error before anything was decided has changed no state, so it goes to the sender, which
-            // retries.
+            // Only a database error before anything was decided is let through: it has changed no state, so the sender
+            // can retry. After an earlier fault, part of the batch may already be committed.
             catch (Exception fault) when (hasBegun || batch.Faults > 0 || fault is not DbException)
             {
                 batch.RefuseFaulted(await Recover(fault));

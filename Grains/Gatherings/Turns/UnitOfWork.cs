@@ -110,7 +110,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
     /// </summary>
     public void Set(SecretTally tally) => _tallyFactories[tally.Poll] = tally.Seal;
 
-    /// <inheritdoc cref="Set(SecretTally)"/>
+    /// <summary>Stores other secret state under the name <paramref name="seal"/>, encrypted once a turn.</summary>
     public void Set(string seal, Func<int[]> state) => _tallyFactories[seal] = () => new BallotCount(seal, state());
 
     /// <summary>Destroys the encrypted tally, and with it the list of who voted. Only the receipts are kept.</summary>
@@ -135,7 +135,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
             changes.Notify(grains);
         }
 
-        // Most turns have nobody to notify, so skip the loops below.
+        // Most turns have nobody to notify, so skip the loops below. Moving people always adds a write too.
         if (MembersToNotify.Count + _writes.Count == 0)
         {
             return;
@@ -156,6 +156,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
             grains.Notify(member, new Notice(NoticeKinds.Seat, gathering));
         }
 
+        // A RosterCall is an @everyone, and a PersonalCall a mention or reply. Answered is the notice for all of these.
         foreach (var call in _writes.OfType<RosterCall>())
         {
             var notice = new Notice(NoticeKinds.Answered, gathering);
@@ -180,6 +181,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
     /// <summary>Audits the entry that an officer's command added, and returns the answer to that command.</summary>
     public RoomAnswer AuditAndAnswer(Entry entry, string action)
     {
+        // The detail is what the command was about: a member, a message, a new value, or else the entry itself.
         Audit(entry.Author!, action, gathering, entry.Subject ?? $"{entry.Target ?? entry.Value ?? entry.Seq}");
         return new RoomAnswer(null, entry.Seq, entry.At, entry.ClientId);
     }

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// stored with the message, as they were when it was written.
 /// </summary>
 /// <param name="Post">Their <see cref="Role"/> in the organisation that meets or above it, in camelCase.</param>
-/// <param name="Leads">The chair or the lecturer wrote it, or an officer to everybody.</param>
+/// <param name="Leads">True if the author is the chair or lecturer, or notified @everyone. Otherwise null.</param>
 /// <param name="Branch">The <see cref="Tag"/> of their branch, if several branches meet.</param>
 [GenerateSerializer, Immutable, Alias("byline")]
 public sealed record Byline(
@@ -18,10 +18,16 @@ public sealed record Byline(
 {
     private const int TagLength = 6;
 
-    /// <summary>The end of a branch's random id. Every message carries it to every phone, so it is short.</summary>
+    /// <summary>
+    /// The end of a branch's random id, by which clients look up its name. Every message carries it to every phone, so
+    /// it is short.
+    /// </summary>
     public static string Tag(string branch) => branch[^Math.Min(TagLength, branch.Length)..];
 
-    /// <summary>Whether bylines show the author's branch. A virtual branch or life group must not learn its members' home branches.</summary>
+    /// <summary>
+    /// Whether bylines show the author's branch. A virtual branch or life group (both are outside the organisation
+    /// tree) must not learn its members' home branches.
+    /// </summary>
     public static bool NamesBranches(GatheringInfo meeting) =>
         (meeting.Subtree || meeting.Type.SpansUnits()) && !OutsideTree.IsOutside(meeting.NodePath);
 

@@ -11,6 +11,8 @@ namespace Grains.Gatherings;
 /// </param>
 /// <param name="Granted">Members who are registered elsewhere (非在册), and whom policy allows to vote too.</param>
 /// <param name="Electable">The people who may be written in.</param>
+/// <param name="Majority">The rule for how many ayes are needed.</param>
+/// <param name="Excludes">For a vote on exclusions: the members who leave the base if it passes.</param>
 public sealed record VoteRolls(
     HashSet<string> Base,
     HashSet<string> Granted,
@@ -22,7 +24,7 @@ public sealed record VoteRolls(
     /// <summary>The voters who have been present at some point since the opening.</summary>
     public HashSet<string> Came { get; init; } = [];
 
-    /// <summary>How many written opinions were valid at the opening.</summary>
+    /// <summary>How many written opinions (absent members' advance votes) were valid at the opening.</summary>
     public int Written { get; set; }
 
     /// <summary>The paper count that the scrutineers are asked to confirm.</summary>
@@ -43,6 +45,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public const string Prefix = "vote.";
 
     private const int Choices = 3;
+    /// <summary>How long after a secret vote its ballots' receipts are kept. A job deletes them at ForgetAt.</summary>
     private static readonly TimeSpan VoterMarksLifetime = TimeSpan.FromHours(24);
 
     private readonly List<Ballot> _named = [];
@@ -53,8 +56,10 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         new(Prefix + vote.Id, (Math.Max(vote.Candidates.Length, 1) * Choices) + rolls.Electable.Length);
     public VoteRecord Vote { get; set; } = vote;
     public VoteRolls Rolls { get; } = rolls;
+    /// <summary>The name under which its ballots are stored. It is not the encryption key.</summary>
     public string Key => Tally.Poll;
     public bool IsOpen => Vote.State == VoteState.Open;
+    /// <summary>Whether it is a secret vote on phones. The method Open also uses phones, but stores names.</summary>
     public bool IsSealed => Vote.Method == VoteMethod.Phone;
     public int Lines => Math.Max(Vote.Candidates.Length, 1);
     public int Seats => Math.Max(Vote.Seats, 1);
@@ -101,7 +106,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     }
 
     public bool AreElectable(string[] people) =>
-        people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
+        people.Select(ElectableIndexOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
 
     /// <summary>
     /// Whether a retry has the same choices as the first ballot; null for a new ballot. For a secret ballot that is
@@ -119,18 +124,18 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
             return Repeat.Unknown;
         }
 
-        return first.SequenceEqual(PlacesOf(cast)) ? Repeat.Same : Repeat.Changed;
+        return first.SequenceEqual(TallyIndexesOf(cast)) ? Repeat.Same : Repeat.Changed;
     }
 
-    private int[] PlacesOf(CastBallot cast) =>
+    private int[] TallyIndexesOf(CastBallot cast) =>
         [
             .. cast.Choices.Select(static (choice, line) => (line * Choices) + (int)choice),
-            .. cast.WriteIns.Select(person => (Lines * Choices) + PlaceOf(person)),
+            .. cast.WriteIns.Select(person => (Lines * Choices) + ElectableIndexOf(person)),
         ];
 
     public void AddBallot(CastBallot cast, UnitOfWork work)
     {
-        var places = PlacesOf(cast);
+        var places = TallyIndexesOf(cast);
         if (IsSealed)
         {
             Tally.Add(cast.Actor.Member, cast.ClientId, places);
@@ -144,6 +149,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         }
     }
 
+    /// <summary>Loads the stored ballots, and the decrypted totals of a secret vote (null if unreadable).</summary>
     public void Load(IEnumerable<Ballot> ballots, int[]? seal)
     {
         foreach (var ballot in ballots)
@@ -168,7 +174,8 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         var lines = paper?.Lines
             ?? [.. Tally.Counts.Chunk(Choices).Take(Lines).Select(static line => new Marks(line[0], line[1], line[2]))];
         var ballots = paper?.Sums.Valid ?? (Ballots + hands.Total);
-        // Ballots on phones in an open vote name their voters. Otherwise everybody who came is taken to have voted.
+        // Count the voters from outside the base. Ballots on phones in a non-secret vote name their voters. Otherwise
+        // everybody who came is taken to have voted.
         var granted = Rolls.Granted.Count(
             Vote.Method == VoteMethod.Open && hands.Total == 0 ? HasVoted : Rolls.Came.Contains
         );
@@ -177,12 +184,12 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         var needed = VoteThresholds.Ayes(Rolls.Majority, Vote.Base, present);
         // Those who counted the papers could subtract them from the totals and so learn the written opinions. A few
         // such opinions are therefore added only if they could decide the vote, whatever they say.
-        var unopened =
+        var omitsWritten =
             paper is not null
             && written.Total < VoteThresholds.MinVotersOnPhones
             && (lines[0].Ayes >= needed || lines[0].Ayes + written.Total < needed);
         var motion =
-            Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(unopened ? Marks.None : written) : Marks.None;
+            Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(omitsWritten ? Marks.None : written) : Marks.None;
         var result = new VoteResult(
             ballots,
             motion.Ayes,
@@ -198,8 +205,8 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
                 ),
                 .. WrittenIn(paper),
             ],
-            Written = unopened ? 0 : written.Total,
-            Unopened = unopened ? written.Total : 0,
+            Written = omitsWritten ? 0 : written.Total,
+            Unopened = omitsWritten ? written.Total : 0,
             Granted = granted,
             Hands = hands.Total,
             Paper = paper?.Sums,
@@ -212,14 +219,14 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
 
     private IEnumerable<VoteLine> WrittenIn(PaperCount? paper) =>
         (
-            paper?.WriteIns.Select(one => (Who: Rolls.Electable[PlaceOf(one.Person)], one.Ayes))
+            paper?.WriteIns.Select(one => (Who: Rolls.Electable[ElectableIndexOf(one.Person)], one.Ayes))
             ?? Rolls.Electable.Zip(Tally.Counts.Skip(Lines * Choices), static (who, ayes) => (Who: who, Ayes: ayes))
         )
             .Where(static one => one.Ayes > 0)
             .Select(static one => new VoteLine(one.Who.Member, one.Who.Name, one.Ayes, 0, 0, WrittenIn: true));
 
     /// <summary>The index of the one electable person with this id or name, or -1 if none or several match.</summary>
-    private int PlaceOf(string person)
+    private int ElectableIndexOf(string person)
     {
         var first = Array.FindIndex(Rolls.Electable, Matches);
         return first == Array.FindLastIndex(Rolls.Electable, Matches) ? first : -1;

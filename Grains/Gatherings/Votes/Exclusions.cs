@@ -14,7 +14,11 @@ public enum ExclusionGround
     Abroad,
     Sentenced,
     Bedridden,
+
+    /// <summary>Should have transferred their membership half a year ago, and has not.</summary>
     NotTransferred,
+
+    /// <summary>Has retired, and lives in their home town.</summary>
     RetiredHome,
 }
 
@@ -92,6 +96,7 @@ public sealed class Exclusions(
                 return CommonRefusals.NotFound;
             }
 
+            // The person must be a registered full member who belongs or holds a post here, and has no request pending.
             var person = await organisation.Actor(request.Member ?? "", default);
             if (
                 person is not { Category: Category.Full, Relation: Relation.Registered }
@@ -99,7 +104,7 @@ public sealed class Exclusions(
                     person.Path.StartsWith(place.Path, StringComparison.Ordinal)
                     || person.Offices.Any(office => office.Node == node)
                 )
-                || (await Running(node)).Any(one => one.Member == person.Member)
+                || (await AskedOrConsented(node)).Any(one => one.Member == person.Member)
             )
             {
                 return VoteRefusals.ExclusionMember;
@@ -169,6 +174,7 @@ public sealed class Exclusions(
             };
     }
 
+    /// <summary>Uses up the consents, whether or not the vote passed.</summary>
     public Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote) =>
         Task.FromResult(
             new Conclusion(
@@ -228,7 +234,7 @@ public sealed class Exclusions(
 
     private static Sql ConsentedFor(Meeting meeting) => $"node = {meeting.Info.Node} and state = 'Consented'";
 
-    private Task<IReadOnlyList<Exclusion>> Running(string node) =>
+    private Task<IReadOnlyList<Exclusion>> AskedOrConsented(string node) =>
         database.Query<Exclusion>($"{Select} where e.node = {node} and e.state in ('Asked', 'Consented')");
 
     private static Refusal? ValidateDecision(Actor actor, Exclusion found, NodeRow place, DecideExclusion request) =>
@@ -248,6 +254,7 @@ public sealed class Exclusions(
         {
             Authors = [it.AskedBy],
             Concerned = [it.Member],
+            // An officer of the level above decides, as for votes on phones. Settled is the refusal once it is decided.
             Officer = actor => PhonePermissions.AuthorizeAbove(actor, place),
             Settled = it.State == ExclusionState.Asked ? null : VoteRefusals.ExclusionDecided,
         };

@@ -36,12 +36,14 @@ public sealed record Meeting(
     IReadOnlyList<VoteRecord> Votes
 )
 {
-    /// <summary>The <see cref="Motion.Excludes"/> of the open vote.</summary>
+    /// <summary>The absent members, such as the bedridden, whom the open vote would leave out of the quorum.</summary>
     public string[] Excluding { get; init; } = [];
 }
 
 /// <summary>The chair's request to open a vote.</summary>
 /// <param name="Scrutineers">For a vote on paper, unless the topic names them.</param>
+/// <param name="Subject">The id of what is voted on, such as a person or an election. The topic defines it.</param>
+/// <param name="Months">For extending a probation: by how many months.</param>
 [GenerateSerializer, Immutable, Alias("vote-request")]
 public sealed record VoteRequest(
     [property: Id(0)] string Id,
@@ -104,7 +106,9 @@ public sealed record Motion(string Title, VoteRule Rule)
 
     public string[] Barred { get; init; } = [];
 
-    /// <summary>Limits the base to these members, such as a committee that has just been elected.</summary>
+    /// <summary>
+    /// Limits the base (those entitled to vote) to these members, such as a committee that has just been elected.
+    /// </summary>
     public string[]? Voters { get; init; }
 
     /// <summary>The scrutineers that the meeting chose. Without them, the chair names two.</summary>
@@ -113,6 +117,7 @@ public sealed record Motion(string Title, VoteRule Rule)
     /// <summary>The members who leave the base if it passes.</summary>
     public string[] Excludes { get; init; } = [];
 
+    /// <summary>For extending a probation: by how many months.</summary>
     public int Months { get; init; }
 }
 

@@ -8,7 +8,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed record MeetingPolicy
 {
-    /// <summary>A resolution opens with exactly half of the voters present.</summary>
+    /// <summary>If true, exactly half of the voters are a quorum for a resolution. Otherwise it takes more.</summary>
     public bool HalfIsEnough { get; init; } = true;
 
     /// <summary>
@@ -54,6 +54,7 @@ public sealed record MeetingPolicyVersion(
 
 /// <summary>Changes the policy for meetings held from a given day on.</summary>
 /// <param name="Version">The last version the officer has seen; 0 for the defaults.</param>
+/// <param name="Source">The document or authority on which the change is based.</param>
 public sealed record SetMeetingPolicy(
     string? RequestId,
     long Version,
@@ -128,7 +129,8 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
                 return VoteRefusals.MeetingPolicy;
             }
 
-            // With a longer grace, somebody who still had a seat at the close would be marked as having left early.
+            // Leaving within OnTimeWithin (5 minutes) of the end is not early. With a longer grace, somebody who still
+            // had a seat at the close would be marked as having left early.
             if (request.Policy.GraceMinutes < 1 || request.Policy.GraceMinutes > RoomLimits.OnTimeWithin.TotalMinutes)
             {
                 return VoteRefusals.Grace;

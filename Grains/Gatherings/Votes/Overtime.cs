@@ -2,7 +2,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Decides whether a meeting stays open past its planned end because another vote is expected: during an election,
-/// after a vote on exclusions, or after a failed vote on full membership. It follows the vote entries of the
+/// after a vote to leave absent members out of the quorum (which precedes the real business), or after a failed vote on
+/// full membership (Conversion) or on extending the probation (Extension). It follows the vote entries of the
 /// gathering's log.
 /// </summary>
 public sealed class Overtime(Room room)
@@ -12,7 +13,9 @@ public sealed class Overtime(Room room)
     /// <summary>The election that this meeting has begun, until the grain finds it finished or cancelled.</summary>
     public string? RunningElection { get; set; }
 
-    /// <summary>A vote that opens after the planned end has as much time as one that was open then.</summary>
+    /// <summary>
+    /// When an open vote's last hour begins: the planned end, or the vote's opening if that is later.
+    /// </summary>
     public DateTimeOffset OvertimeBegins => _lastVote.OpenedAt > room.EndsAt ? _lastVote.OpenedAt : room.EndsAt;
 
     public bool AwaitsNextVote(DateTimeOffset now)
@@ -39,7 +42,8 @@ public sealed class Overtime(Room room)
             return;
         }
 
-        _lastVote = (vote, vote.Id == _lastVote.Vote?.Id ? _lastVote.OpenedAt : at, at);
+        var openedAt = vote.Id == _lastVote.Vote?.Id ? _lastVote.OpenedAt : at;
+        _lastVote = (vote, openedAt, ChangedAt: at);
         if (vote.Topic is VoteTopics.ElectionMethod or VoteTopics.ElectionBallot or VoteTopics.ElectionReduce)
         {
             RunningElection = vote.Subject;

@@ -30,7 +30,7 @@ public static class PaperCountRules
 {
     /// <summary>
     /// The first wrong sum and its field, or null. More ballots returned than issued is not a typing error: it voids
-    /// the vote.
+    /// the vote, so this returns null and the caller must also ask <see cref="IsVoid"/>.
     /// </summary>
     /// <param name="seats">1 for a motion.</param>
     public static VoteAnswer? Check(PaperCount count, int present, int seats)
@@ -51,11 +51,12 @@ public static class PaperCountRules
             return new VoteAnswer(VoteRefusals.PaperReturned, "valid");
         }
 
-        if (Array.FindIndex(count.Lines, line => line.Total != valid) is >= 0 and var wrong)
+        if (Array.FindIndex(count.Lines, line => line.Total != valid) is >= 0 and var wrongIndex)
         {
-            return new VoteAnswer(VoteRefusals.PaperLine, $"lines.{wrong}");
+            return new VoteAnswer(VoteRefusals.PaperLine, $"lines.{wrongIndex}");
         }
 
+        // Each write-in takes a vote against one of the listed candidates.
         var writtenIn = count.WriteIns.Sum(static one => (long)one.Ayes);
         if (count.WriteIns.Any(one => one.Ayes > valid) || writtenIn > count.Lines.Sum(static line => line.Noes))
         {

@@ -17,7 +17,8 @@ public sealed class VoteAccess(Room room)
         );
 
     /// <summary>
-    /// Why the actor may not vote, or null. A planned meeting has no roster yet, so membership decides.
+    /// Why the actor may not vote, or null. A planned meeting has no roster yet, so membership decides. CheckOwner
+    /// refuses an account that was reset, until its owner is confirmed.
     /// </summary>
     public Refusal? AuthorizeVoter(Actor actor)
     {
@@ -36,9 +37,11 @@ public sealed class VoteAccess(Room room)
 
     public MeetingVotes VotesFor(Actor actor)
     {
+        // "box" is the vote that is running now, if any.
         var (box, whyNot, chair) = (room.Votes.Open, AuthorizeVoter(actor), RunsVotes(actor));
         var scrutineer = box?.IsScrutineer(actor.Member) == true;
-        // The names for a write-in go only to those who need them, and only if the list is short.
+        // The names for a write-in go only to those who need them, and only if the list is short. Null means that the
+        // vote has no write-ins, and empty that it has but the names are not sent.
         var electable = box?.Rolls.Electable switch
         {
             null or [] => null,
@@ -60,21 +63,21 @@ public sealed class VoteAccess(Room room)
             room.Votes.All,
             counts,
             room.TakesVotes,
-            room.Votes.Late,
+            Late: room.Votes.Late, // Held on paper and entered later.
             quorums,
             chair,
             whyNot,
-            box?.HasVoted(actor.Member) == true,
+            Voted: box?.HasVoted(actor.Member) == true,
             electable,
-            scrutineer ? box!.Rolls.Entered : null,
+            Entered: scrutineer ? box!.Rolls.Entered : null, // The paper count to confirm.
             [
                 .. room.Votes.Announced.Select(one => new AnnouncedVote(
                     one.Vote.Subject,
                     one.Vote.Title,
-                    one.Has(actor.Member)
+                    Sent: one.Has(actor.Member)
                 )),
             ],
-            box is not null && whyNot is null
+            Excluding: box is not null && whyNot is null
                 ? [.. box.Rolls.Excludes.Select(member => room.Attendance.Find(member)!.Name)]
                 : []
         )

@@ -1,8 +1,9 @@
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Defines the inbox notification that asks a scrutineer to confirm the count of a vote on paper. The notification
-/// applies only while that vote is open. In the SQL, <c>i</c> is the inbox row.
+/// Limits the inbox notification that asks a scrutineer to confirm a paper count to while its vote is open. The inbox
+/// row <c>i</c> has no vote id, but has the vote's opening time, so any open vote of that millisecond matches. The
+/// condition does not depend on the day that it is given.
 /// </summary>
 public sealed class VoteNoticeTarget : IFeature, INoticeTarget
 {

@@ -2,7 +2,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Reads meetings' votes from the database, without the gathering's grain. It returns results, never ballots. Callers
-/// check who may read them.
+/// check who may read them. A vote's subject is the id of what it is about, such as a person or an election. A void
+/// vote was abandoned without a result; an annulled one had a result that was overturned on appeal.
 /// </summary>
 public sealed class VoteQueries(HubDatabase database) : IFeature
 {
@@ -10,6 +11,7 @@ public sealed class VoteQueries(HubDatabase database) : IFeature
     public static Sql Stands =>
         $"not exists (select 1 from annulled_vote a where a.subject = v.subject and a.gathering = v.gathering and a.vote = v.id)";
 
+    /// <summary>The SQL with which a caller records that a vote was annulled.</summary>
     /// <param name="vote">The gathering and the vote's id, with a slash between.</param>
     public static Sql Annul(string subject, string vote) =>
         $"""
@@ -55,7 +57,7 @@ public sealed class VoteQueries(HubDatabase database) : IFeature
         string member,
         CancellationToken cancellation
     ) => (
-            await database.Query<(string Gathering, string Body, long At)>(
+            await database.Query<(string Gathering, string Body, long OpenedAtMs)>(
                 $"""
                 select v.gathering, v.body, v.opened_at from vote v cross join late_entry l cross join roster_line r
                 where v.state = 'Open' and l.gathering = v.gathering and r.gathering = v.gathering
@@ -63,7 +65,9 @@ public sealed class VoteQueries(HubDatabase database) : IFeature
                 """,
                 cancellation
             )
-        ).Select(static row => (row.Gathering, Vote: VoteJson.Read<VoteRecord>(row.Body), row.At.Moment())).Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
+        )
+            .Select(static row => (row.Gathering, Vote: VoteJson.Read<VoteRecord>(row.Body), row.OpenedAtMs.Moment()))
+            .Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
 
     private static async Task<VoteRecord[]> Parse(Task<IReadOnlyList<string>> bodies) =>
         [.. (await bodies).Select(VoteJson.Read<VoteRecord>)];

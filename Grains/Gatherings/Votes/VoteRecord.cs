@@ -44,8 +44,9 @@ public enum Choice
 public sealed record Candidate([property: Id(0)] string Member, [property: Id(1)] string Name);
 
 /// <summary>
-/// A member who confirms the count of a vote on paper (监票人). Unlike a candidate, they hold no post that would make
-/// their name public.
+/// A member who confirms the count of a vote on paper (监票人). Unlike a candidate, they hold no public post, so their
+/// name is withheld (NameOf) from readers who may not see it, unless those were in the room (SaidInRoom). IdsOfNamed
+/// withholds their id with it.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("vote-scrutineer")]
 public sealed record Scrutineer([property: Id(0)] string Member, [property: Id(1), NameOf("Member")] string Name);
@@ -58,6 +59,7 @@ public sealed record Scrutineer([property: Id(0)] string Member, [property: Id(1
 /// <param name="Present">Voters who were present at the opening or came before the close.</param>
 /// <param name="Gate">The quorum: the fewest voters who had to be present.</param>
 /// <param name="Needed">The fewest ayes that pass the motion or elect a candidate.</param>
+/// <param name="Base">How many members are entitled to vote.</param>
 [GenerateSerializer, Immutable, Alias("vote-record")]
 public sealed record VoteRecord(
     [property: Id(0)] string Id,
@@ -144,7 +146,10 @@ public sealed record VoteResult(
     [Id(7)]
     public string[] Tied { get; init; } = [];
 
-    /// <summary>How many written opinions (书面意见) were counted. Their choices are never shown separately.</summary>
+    /// <summary>
+    /// How many written opinions (书面意见, absent members' advance votes) were counted. Their choices are never shown
+    /// separately.
+    /// </summary>
     [Id(8)]
     public int Written { get; init; }
 
@@ -159,7 +164,10 @@ public sealed record VoteResult(
     [Id(11)]
     public PaperSums? Paper { get; init; }
 
-    /// <summary>How many written opinions were left out, because they changed nothing and the totals would have given them away.</summary>
+    /// <summary>
+    /// How many written opinions were not counted. A few are left out of a vote on paper if they cannot change its
+    /// outcome, because those who counted the papers could work them out from the totals.
+    /// </summary>
     [Id(12)]
     public int Unopened { get; init; }
 }
@@ -187,7 +195,8 @@ public sealed record PaperSums(
 /// <summary>Live figures of a meeting that votes. They are never logged, because the time of a ballot would point to its voter.</summary>
 /// <param name="OnSite">The voters marked as physically on site. Only they count as present in a vote on paper.</param>
 /// <param name="Gate">The quorum for a resolution.</param>
-/// <param name="Ballots">Received in the open vote.</param>
+/// <param name="Ballots">Received in the vote that is running now.</param>
+/// <param name="Base">How many members are entitled to vote.</param>
 [GenerateSerializer, Immutable, Alias("voting-counts")]
 public sealed record VotingCounts(
     [property: Id(0)] int Base,

@@ -3,7 +3,9 @@ namespace Grains.Gatherings;
 /// <summary>
 /// Handles the steps of a formal vote (<see cref="VoteStep"/>) inside a turn of the gathering's grain. It checks who
 /// may take the step and consults the vote's <see cref="IVoteTopic"/>, then lets <see cref="Voting"/> change the room.
-/// It does all reading first, so a database failure leaves the room as it was.
+/// It does all reading first, so a database failure leaves the room as it was. A "box" is one vote with its ballots and
+/// its lists of voters (Rolls); it is "lost" if its encrypted ballots are unreadable. A meeting is "late" if it was
+/// held on paper and entered afterwards.
 /// </summary>
 internal sealed class VoteStepHandler(
     IEnumerable<IVoteTopic> topics,
@@ -17,10 +19,12 @@ internal sealed class VoteStepHandler(
 
     public async Task<VoteAnswer> Decide(Room room, UnitOfWork work, Actor actor, VoteStep step)
     {
+        // Count those who have come since the running vote opened as present.
         room.Votes.NoteArrivals();
         return step switch
         {
             _ when !room.Info.Type.HoldsVotes() => VoteRefusals.Kind,
+            // An account that was reset cannot affect a result until its owner is confirmed.
             CloseVote
             or EnterCount
             or ConfirmCount
@@ -103,6 +107,7 @@ internal sealed class VoteStepHandler(
         };
         if (answer.Refusal is null)
         {
+            // Record who sent the command that created this vote.
             work.Add(
                 new Changes().May(CommandWrite.Made(actor.Member, work.At, room.Info.Id, request.Id)),
                 actor.Member
@@ -112,6 +117,7 @@ internal sealed class VoteStepHandler(
         return answer;
     }
 
+    // Texts.Optional is null if the note exceeds the length in its [Text] attribute.
     private static Refusal? ValidateOpen(Room room, VoteRequest request) =>
         !RequestId.IsValid(request.Id) || request is not { Topic: not null, Subject.Length: <= RequestId.MaxLength }
             ? CommonRefusals.Invalid
@@ -233,6 +239,7 @@ internal sealed class VoteStepHandler(
         if (announced is not null && !request.On)
         {
             room.Votes.Announced.Remove(announced);
+            // Null counts delete the written opinions that were already sent.
             work.Set(new BallotCount(announced.Key, Counts: null));
             work.Add(
                 changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {request.Subject}"),

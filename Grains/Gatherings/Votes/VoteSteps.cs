@@ -4,8 +4,8 @@ namespace Grains.Gatherings;
 /// One voter's ballot, sent to the gathering's grain. Ballots are committed in batches like messages, but never logged
 /// or audited.
 /// </summary>
-/// <param name="Choices">One for a motion; otherwise one for each candidate, in ballot order.</param>
-/// <param name="WriteIns">Members' ids, or names that only one electable member has.</param>
+/// <param name="Choices">A single choice for a motion; otherwise one for each candidate, in ballot order.</param>
+/// <param name="WriteIns">The people written in, each by member id or by a name that is unambiguous.</param>
 [GenerateSerializer, Immutable, Alias("cast-ballot")]
 public sealed record CastBallot(
     Actor Actor,
@@ -37,7 +37,10 @@ public abstract record VoteStep;
 [GenerateSerializer, Immutable, Alias("open-vote")]
 public sealed record OpenVote([property: Id(0)] VoteRequest Request) : VoteStep;
 
-/// <summary>The show of hands comes with the close, so that nobody can raise a hand and then vote on a phone.</summary>
+/// <summary>
+/// Closes a vote and counts it. <paramref name="Hands"/> is the count of raised hands. It comes with the close, so that
+/// nobody can raise a hand and then vote on a phone.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("close-vote")]
 public sealed record CloseVote([property: Id(0)] string Vote, [property: Id(1)] Marks? Hands = null) : VoteStep;
 
@@ -51,7 +54,10 @@ public sealed record EnterCount([property: Id(0)] string Vote, [property: Id(1)]
 [GenerateSerializer, Immutable, Alias("confirm-count")]
 public sealed record ConfirmCount([property: Id(0)] string Vote, [property: Id(1)] long Version) : VoteStep;
 
-/// <summary>Puts a person's admission or conversion on the agenda of a planned meeting, or takes it off.</summary>
+/// <summary>
+/// Puts a vote on a person's admission or conversion to full membership on a planned meeting's agenda, or takes it off.
+/// <paramref name="Subject"/> identifies the vote, as in its <see cref="VoteOffer"/>.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("announce-vote")]
 public sealed record AnnounceVote([property: Id(0)] string Subject, [property: Id(1)] bool On) : VoteStep;
 

@@ -3,7 +3,10 @@ using Platform.Storage.Journal;
 
 namespace Grains.Gatherings;
 
-/// <summary>What is stored of a meeting's votes, apart from the ballots.</summary>
+/// <summary>
+/// A meeting's stored votes. Each box has a vote and its lists of voters (rolls), but no ballots yet.
+/// <paramref name="Late"/> says that the meeting was held on paper and entered afterwards.
+/// </summary>
 public sealed record VoteRows(BallotBox[] Boxes, VoteOffer[] Announced, bool Late);
 
 /// <summary>What a gathering's grain reads from the database about its votes and voters.</summary>
@@ -71,18 +74,21 @@ internal sealed class VoteStore(
     public Task<IReadOnlyList<string>> Lost(GatheringInfo info)
     {
         Sql leftNode = $"n.path < {info.NodePath} or n.path >= {Paths.End(info.NodePath)}";
-        // A committee member may belong to any branch, so a transfer matters only if it ended the post.
+        // A committee member may belong to any branch, so a transfer matters only if it ended the post: they hold none
+        // here, and a home membership of theirs has ended since the opening.
         Sql leftCommittee = $"""
             not exists (select 1 from office o where o.member = m.id and o.node = {info.Node} and o.ended_at is null)
             and exists (select 1 from membership s where s.member = m.id and s.kind = 'Home'
                 and s.until >= {info.OpensAt})
             """;
-        // A member does not lose their vote in a running meeting when an officer merely corrects the roster.
+        // A member does not lose their vote in a running meeting when an officer merely corrects the roster, which
+        // gives the change RosterDraft.Cause. "since" is a table with its where clause.
         Sql since = $"organisation_change c where c.subject = m.id and c.kind = 'Standing' and c.at >= {info.OpensAt}";
         Sql corrected = $"""
             (exists (select 1 from {since} and c.cause = {RosterDraft.Cause})
                 and not exists (select 1 from {since} and c.cause <> {RosterDraft.Cause}))
             """;
+        // The vote is lost with full membership, with registration (unless a policy granted it), or by leaving.
         return database.Query<string>(
             $"""
             select r.member from roster_line r join member m on m.id = r.member join node n on n.id = m.node
@@ -125,7 +131,9 @@ internal sealed class VoteStore(
         });
     }
 
-    /// <summary>Destroys written opinions on a vote that the meeting never held.</summary>
+    /// <summary>
+    /// Destroys written opinions on a vote that was never held. Null counts delete their encrypted row.
+    /// </summary>
     private sealed record UnusedOpinions(string Gathering, string Key) : RelationWrite
     {
         public override IEnumerable<RowWrite> Rows() => [];

@@ -11,7 +11,10 @@ public static class VoteThresholds
     /// <summary>Bounds every typed number, so that no sum overflows.</summary>
     public const int MaxVoters = 1_000_000;
 
-    /// <summary>The fewest voters who must be present for a vote to open.</summary>
+    /// <summary>
+    /// The fewest of those entitled to vote (<paramref name="voters"/>) who must be present for a vote to open.
+    /// <paramref name="halfIsEnough"/> is the meeting policy's setting for ordinary resolutions.
+    /// </summary>
     public static int Quorum(VoteRule rule, int voters, bool halfIsEnough = true) =>
         rule switch
         {
@@ -24,13 +27,14 @@ public static class VoteThresholds
     /// <summary>The smallest number that is over half.</summary>
     public static int Majority(int voters) => (voters / 2) + 1;
 
-    /// <summary>The fewest ayes that pass a motion or elect a candidate.</summary>
+    /// <summary>The fewest ayes that pass a motion or elect a candidate. The base is all entitled to vote.</summary>
     public static int Ayes(Majority majority, int voters, int present) =>
         majority switch
         {
             Gatherings.Majority.Base => Majority(voters),
             Gatherings.Majority.Present => Majority(present),
             Gatherings.Majority.HalfOfPresent => AtLeast(1, 2, present),
+            // Majority.None: the most votes win.
             _ => 1,
         };
 

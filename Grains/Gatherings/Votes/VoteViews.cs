@@ -8,7 +8,10 @@ namespace Grains.Gatherings;
 /// <param name="Voted">The reader has voted in the open vote.</param>
 /// <param name="Electable">Who may be written in; null if nobody may. A very long list is left empty, and voters type the name.</param>
 /// <param name="Entered">The paper count, for scrutineers only.</param>
-/// <param name="Excluding">The names that the open vote would leave out of the base, for its voters only.</param>
+/// <param name="Excluding">The absent members whom the open vote would omit from the quorum. For voters only.</param>
+/// <param name="Late">The meeting was held on paper and entered later.</param>
+/// <param name="Gates">The quorum for each kind of vote.</param>
+/// <param name="Chair">The reader runs the votes.</param>
 [GenerateSerializer, Immutable, Alias("meeting-votes")]
 public sealed record MeetingVotes(
     [property: Id(0)] VoteRecord[] Votes,
@@ -25,7 +28,7 @@ public sealed record MeetingVotes(
     [property: Id(11)] string[] Excluding
 )
 {
-    /// <summary>The reader chairs it or is on its roster, and so has seen who counted.</summary>
+    /// <summary>The reader chairs it or is on its roster, and so has seen who the scrutineers were.</summary>
     [Id(12), JsonIgnore]
     public bool TakesPart { get; init; }
 }
@@ -34,7 +37,10 @@ public sealed record MeetingVotes(
 [GenerateSerializer, Immutable, Alias("vote-gate")]
 public sealed record VoteQuorum([property: Id(0)] VoteRule Rule, [property: Id(1)] int Present);
 
-/// <summary>An admission or conversion on the agenda, and whether the reader has sent a written opinion.</summary>
+/// <summary>
+/// A vote on the agenda about admitting a person or making them a full member. <paramref name="Subject"/> is its id,
+/// and <paramref name="Sent"/> says whether the reader has voted in advance, by a written opinion.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("announced-vote")]
 public sealed record AnnouncedVote(
     [property: Id(0)] string Subject,
@@ -46,6 +52,7 @@ public sealed record AnnouncedVote(
 /// <param name="Methods">The ways in which this meeting may vote.</param>
 /// <param name="OnSite">The people who can be scrutineers.</param>
 /// <param name="Hands">The most hands that can be entered for the open vote.</param>
+/// <param name="Offers">The votes that are ready to be opened.</param>
 [GenerateSerializer, Immutable, Alias("chair-desk")]
 public sealed record ChairVoteView(
     [property: Id(0)] VoteOffer[] Offers,

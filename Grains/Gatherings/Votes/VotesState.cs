@@ -7,13 +7,14 @@ namespace Grains.Gatherings;
 public sealed class VotesState(AttendanceState attendance)
 {
     private readonly List<BallotBox> _boxes = [];
+    /// <summary>Members whom the meeting has voted to leave out of the base, such as the bedridden.</summary>
     private readonly HashSet<string> _excluded = [];
     private readonly HashSet<string> _voters = [],
         _present = [],
         _onSite = [];
 
-    // These yield the attendees whose state has changed since the last call, or everybody if the key has changed.
-    // Members never regain a lost vote, so the number of them is enough as a key.
+    // Take(key) yields the attendees who have changed since the last call, or everybody if its argument differs from
+    // the last one. Members never regain a lost vote, so the number of them is enough as a key.
     private readonly RosterChangeTracker<(int Lost, int Excluded, bool Late)> _uncounted = new(attendance);
     private readonly RosterChangeTracker<BallotBox> _unnoted = new(attendance);
 
@@ -24,6 +25,9 @@ public sealed class VotesState(AttendanceState attendance)
 
     /// <summary>Members who have lost their vote since the meeting opened.</summary>
     public HashSet<string> Lost { get; } = [];
+    /// <summary>
+    /// The votes announced before the meeting, each with the advance votes of those who will be absent.
+    /// </summary>
     public List<WrittenOpinions> Announced { get; } = [];
     public VoteRecord[] All => [.. _boxes.Select(static box => box.Vote)];
 
@@ -77,6 +81,7 @@ public sealed class VotesState(AttendanceState attendance)
     {
         if (Open is { } box && box.IsVoter(member))
         {
+            // Somebody whose written opinion counts must not vote a second time.
             return OpinionsOn(box.Vote)?.Has(member) == true ? VoteRefusals.Written : null;
         }
 
@@ -96,7 +101,7 @@ public sealed class VotesState(AttendanceState attendance)
     public void NoteArrivals() => Open?.Rolls.Came.UnionWith(Voters(_unnoted.Take(Open), Open.Vote.Method));
 
     /// <summary>
-    /// The most raised hands that the chair may enter: the voters on site who have not voted on a phone.
+    /// The most raised hands that the chair may enter: the voters on site (as for paper) who have not voted on a phone.
     /// </summary>
     public int HandsLeft() =>
         Open is { Vote: { Method: VoteMethod.Open, Candidates: [] } } box
@@ -108,6 +113,7 @@ public sealed class VotesState(AttendanceState attendance)
     public void Load(VoteRows rows, PollRows polls)
     {
         var ballots = polls.Ballots.ToLookup(static ballot => ballot.Poll);
+        // A seal is the decrypted state of a secret vote. Whoever cast a named ballot has evidently come.
         var seals = polls.Counts.ToDictionary(static count => count.Poll, static count => count.Counts);
         Late = rows.Late;
         foreach (var box in rows.Boxes)

@@ -2,7 +2,9 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Opens, counts and closes formal votes during one turn of a gathering's grain. It changes only the room's state and
-/// the turn's unit of work; <see cref="VoteStepHandler"/> does the database reads beforehand.
+/// the turn's unit of work; <see cref="VoteStepHandler"/> does the database reads beforehand. Written opinions are
+/// absent members' advance votes. They, and the tally of a secret (sealed) vote, are stored encrypted by work.Set, and
+/// destroyed when the vote ends.
 /// </summary>
 public sealed class Voting(Room room, UnitOfWork work)
 {
@@ -69,6 +71,7 @@ public sealed class Voting(Room room, UnitOfWork work)
             return CommonRefusals.NotFound;
         }
 
+        // This very ballot was already accepted, so this is a retry.
         if (box.HasTaken(cast))
         {
             return null;
@@ -122,6 +125,7 @@ public sealed class Voting(Room room, UnitOfWork work)
         return Publish(box, box.Vote with { Confirmed = [] }, actor.Member, VoteActions.Count);
     }
 
+    /// <summary>Ends the vote with the box's count and the consequences that its topic has drawn from it.</summary>
     public VoteAnswer Close(Actor actor, BallotBox box, VoteRecord counted, Conclusion conclusion)
     {
         var result = counted.Result! with
@@ -143,6 +147,7 @@ public sealed class Voting(Room room, UnitOfWork work)
 
         work.Add(conclusion.Changes, actor.Member);
         End(box, counted with { Result = result, Resolution = conclusion.Resolution }, actor.Member, VoteActions.Close);
+        // If the vote was to leave absent members out of the quorum and passed, that holds from now on.
         Votes.ApplyExclusions(box);
         return VoteAnswer.Done;
     }
@@ -287,7 +292,8 @@ public sealed class Voting(Room room, UnitOfWork work)
     public static IEnumerable<Candidate> MayScrutinise(Room room) =>
         room.Attendance.People.Where(who => who.Expected && room.Votes.IsPresent(who, VoteMethod.Paper)).Select(Named);
 
-    // A meeting that was entered later has no room in which its chair and scrutineers would see the change.
+    // A meeting that was held on paper and entered later (Votes.Late) has no live page, so make the pages of its
+    // summoner and scrutineers reload their own data.
     private void Notify(VoteRecord vote, bool ring)
     {
         var notices = new Changes().Push(room.Info.Summoner, NoticeKinds.Me, room.Info.Summoner);

@@ -11,9 +11,11 @@ public sealed class WrittenOpinions(VoteOffer vote)
 {
     public const string Prefix = "opinion.";
 
+    /// <summary>The choices, by a 64-bit hash of the member's id.</summary>
     private Dictionary<long, Choice> _choices = [];
 
     public VoteOffer Vote => vote;
+    /// <summary>The name under which the seal is stored. It is not the encryption key.</summary>
     public string Key => Prefix + vote.Subject;
     public Marks Sum => new(Count(Choice.Aye), Count(Choice.No), Count(Choice.Abstain));
 
@@ -25,7 +27,9 @@ public sealed class WrittenOpinions(VoteOffer vote)
         _choices = _choices.IntersectBy(members.Select(SecretTally.NumberOf), static one => one.Key).ToDictionary();
 
     /// <summary>
-    /// The value to store encrypted. Without opinions it is empty, which destroys the seal and its key.
+    /// The value to store encrypted. It reuses the polls' storage, which takes ints, for pairs of longs (voter,
+    /// choice). Without opinions it is null, which destroys the seal and its key. Otherwise the key is kept (KeepsKey),
+    /// so that the seal is readable as soon as it is committed.
     /// </summary>
     public BallotCount Seal()
     {
@@ -36,7 +40,7 @@ public sealed class WrittenOpinions(VoteOffer vote)
         };
     }
 
-    // Older seals are padded with zeros.
+    // Older seals are padded with zeros, which in practice no member's hash equals.
     public void Load(int[] seal) =>
         _choices = MemoryMarshal
             .Cast<int, long>(seal)
