@@ -51,9 +51,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     /// <summary>Whether the meeting was held without Hub and recorded afterwards.</summary>
     public bool IsEnteredLate { get; }
-    /// <summary>
-    /// What changes during the meeting: its state, its times, and its proceedings (agenda and roles).
-    /// </summary>
+    /// <summary>What changes during the meeting: its state, times and proceedings (agenda and roles).</summary>
     public GatheringTerms Terms { get; private set; }
     public RoomOptions Options { get; }
     public EntryLog Log { get; }
@@ -102,9 +100,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         Info.Type.HoldsVotes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
     public DateTimeOffset HeldAt => Terms.OpenedAt ?? Info.OpensAt;
 
-    /// <summary>
-    /// When the meeting closes by its own clock. ClosesAt is in system time, which is ClockSet ahead.
-    /// </summary>
+    /// <summary>The end by the room's own clock. ClosesAt is in system time, which is ClockSet ahead.</summary>
     public DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
     public IReadOnlyList<Entry> Decisions => Log.Projection.ToState().Decisions;
     public Counts Counts =>

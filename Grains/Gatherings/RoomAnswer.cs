@@ -21,9 +21,7 @@ public sealed record RoomAnswer(
     [Id(6)]
     public string? Group { get; init; }
 
-    /// <summary>
-    /// Null unless the command is a retry. Then it says whether the content matched the first attempt.
-    /// </summary>
+    /// <summary>Null unless the command is a retry. It then says whether the content was the same.</summary>
     [Id(7)]
     public Repeat? Repeat { get; init; }
 

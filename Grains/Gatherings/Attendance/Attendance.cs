@@ -104,15 +104,11 @@ public sealed record RosterLine(
     [Id(9)]
     public DateTimeOffset? ConferenceAt { get; init; }
 
-    /// <summary>
-    /// The person was invited individually, so they keep their place without an office or membership.
-    /// </summary>
+    /// <summary>Invited individually, so they keep their place without an office or membership.</summary>
     [Id(10)]
     public bool Invited { get; init; }
 
-    /// <summary>
-    /// The input for checks of rights. Its kind of membership keeps the default, Home, for everybody.
-    /// </summary>
+    /// <summary>The input for checks of rights. Its kind of membership is left at the default, Home.</summary>
     internal Belonging Belonging => new(Category, Relation, Granted: Granted);
 }
 

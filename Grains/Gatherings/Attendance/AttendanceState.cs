@@ -160,9 +160,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         return SetInside(who, inside: false, now);
     }
 
-    /// <summary>
-    /// Handles leaving by a separate request, such as signing out. Returns the mark to commit, if any.
-    /// </summary>
+    /// <summary>Handles leaving by a separate request, such as signing out. Returns any mark to commit.</summary>
     public AttendanceMark? Depart(Attendee who, Departure departure, DateTimeOffset now)
     {
         if (!departure.SignedOut)

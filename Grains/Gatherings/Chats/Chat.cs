@@ -39,9 +39,7 @@ internal sealed record ChatRow(
     public static RoomState Empty =>
         new(Head: 0, GatheringState.Open, ClosesAt: Never, SlowSeconds: 0, Muted: [], Decisions: [], Messages: []);
 
-    /// <summary>
-    /// Describes the chat as a gathering, which the protocol requires of every room. Type is a placeholder.
-    /// </summary>
+    /// <summary>Describes the chat as a gathering, as the protocol requires. Type is a placeholder.</summary>
     public GatheringInfo Info =>
         new(
             Id,

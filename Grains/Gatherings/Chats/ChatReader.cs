@@ -65,15 +65,14 @@ internal sealed class ChatReader(ChatQueries chats, LogQueries messages)
             .OfType<DismissFlags>()
             .Select(dismiss => room.Conversation.Posting.AuthorOf(dismiss.Seq));
         var isRoot = Rights.IsRoot(room.Info.NodePath) && !OutsideTree.IsOutside(room.Info.NodePath);
-        return new ChatPeople(members, joinedAfter, await chats.Leaders(node, [.. flaggedAuthors.OfType<string>()]), _names)
+        var leaders = await chats.Leaders(node, [.. flaggedAuthors.OfType<string>()]);
+        return new ChatPeople(members, joinedAfter, leaders, _names)
         {
             SoleRootOfficer = isRoot && commands.OfType<Flag>().Any() ? await chats.SoleLeader(node) : null,
         };
     }
 
-    /// <summary>
-    /// Loads a message before a ruling on it. Its edited text goes to HiddenMessages, for a restoration.
-    /// </summary>
+    /// <summary>Loads a message before a ruling. HiddenMessages gets its text, in case it is restored.</summary>
     public async Task ReadJudged(ChatRoom room, long seq)
     {
         await LoadOlderMessages(room, [seq]);

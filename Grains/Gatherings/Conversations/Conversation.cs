@@ -37,9 +37,7 @@ public sealed class Conversation : IModeratedThread
 
     string IModeratedThread.Id => _log.Id;
 
-    /// <summary>
-    /// What a member gets on entering: their rights, reactions, mentions (Called), and appeals made and denied.
-    /// </summary>
+    /// <summary>What a member gets on entering: their rights, reactions, mentions (Called) and appeals.</summary>
     public EntranceView EntranceOf(Actor actor, DateTimeOffset since)
     {
         var (member, muted) = (actor.Member, _log.Projection.Muted(actor.Member));
@@ -209,9 +207,7 @@ public sealed class Conversation : IModeratedThread
     public RoomAnswer AcceptRules(AcceptRules accept, UnitOfWork work) =>
         _host.IsVisibleTo(accept.Actor) ? Rules.Accept(accept, work) : Refuse(CommonRefusals.NotFound);
 
-    /// <summary>
-    /// Mutes a member, or unmutes them if the command has no reason. An officer cannot mute themselves.
-    /// </summary>
+    /// <summary>Mutes a member, or unmutes them if there is no reason. Nobody can mute themselves.</summary>
     /// <param name="name">The name of the member to mute or unmute.</param>
     /// <param name="before">Called with the new state, if it changes, before the entry is written.</param>
     public RoomAnswer Mute(Mute mute, string name, UnitOfWork work, Action<bool>? before = null)

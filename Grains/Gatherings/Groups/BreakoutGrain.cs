@@ -206,9 +206,7 @@ internal sealed class BreakoutGrain(
         return room.Decide;
     }
 
-    /// <summary>
-    /// Reads which speakers are on site (现场). Devices that are on site too do not play their sound.
-    /// </summary>
+    /// <summary>Reads which speakers are on site. Other devices on site do not play their sound.</summary>
     private async Task LocateSpeakers(GroupRoom room, IEnumerable<string> newcomers)
     {
         string[] speakers = [.. room.Microphones.State.Owners, .. newcomers];

@@ -54,9 +54,7 @@ internal sealed record BreakoutRow(
 {
     public bool HasSeat(string member) => Array.Exists(GroupSeat.Read(Seats), seat => seat.Member == member);
 
-    /// <summary>
-    /// Describes the group as a gathering, as the protocol requires. Type and times are placeholders.
-    /// </summary>
+    /// <summary>Describes the group as a gathering for the protocol. Type and times are placeholders.</summary>
     public GatheringInfo InfoIn(GatheringInfo hall) =>
         new(
             Id,

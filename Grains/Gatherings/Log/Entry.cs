@@ -15,9 +15,7 @@ namespace Grains.Gatherings;
 /// <param name="Target">
 /// The sequence number of the entry that this one replies to, hides or otherwise refers to.
 /// </param>
-/// <param name="Subject">
-/// The member whom it concerns, such as the one muted. For posting rules, the organisation.
-/// </param>
+/// <param name="Subject">The member concerned, such as the one muted. For posting rules, the organisation.</param>
 /// <param name="Value">
 /// A number that depends on the kind (see <see cref="EntryKind"/>). For example: until when a chat's notice stays
 /// pinned, or the new closing time for <see cref="EntryKind.Extended"/> (both in Unix milliseconds), or the seconds of

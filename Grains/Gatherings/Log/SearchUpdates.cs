@@ -18,7 +18,7 @@ public static class SearchUpdates
     public static ConcurrentDictionary<string, bool> ChangedRooms(HubDatabase database) =>
         Changed.GetOrCreateValue(database);
 
-    /// <summary>Whether the kind is indexed. The Opened entry stands for the meeting itself.</summary>
+    /// <summary>Whether the kind is indexed. The Opened entry stands for the meeting's topic.</summary>
     public static bool IsSearchable(EntryKind kind) =>
         kind is EntryKind.Message or EntryKind.Question or EntryKind.Decision or EntryKind.Opened;
 

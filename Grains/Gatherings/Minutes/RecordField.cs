@@ -19,9 +19,7 @@ public sealed record RecordField(
     [property: Id(1)] [Text(AgendaItem.GistCodePoints, Lines = true)] string Text
 )
 {
-    /// <summary>
-    /// The text, if it is somebody's name. The filter that withholds names from readers reads and replaces it.
-    /// </summary>
+    /// <summary>The text, if it is a name. The filter that withholds names reads and replaces it.</summary>
     [JsonIgnore, NamesInText]
     public string? Name
     {

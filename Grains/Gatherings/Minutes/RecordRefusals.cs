@@ -58,9 +58,7 @@ public static class RecordRefusals
         400
     );
 
-    /// <summary>
-    /// For a meeting imported from a table: refuses to mark all whom the table does not name at once.
-    /// </summary>
+    /// <summary>Refuses to mark, in one step, everybody whom an imported table of meetings does not name.</summary>
     public static readonly Refusal Others = new(
         "record.others",
         "现在不能按名册补上其余的人：要先确认那一年有哪些人，而且当天的人数要与表格相符。",

@@ -277,9 +277,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
     public bool IsLogUpToDate =>
         Logged.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Logged.Tally));
 
-    /// <summary>
-    /// The number of ballots. Closing an anonymous poll deletes its counts, so then only the log has it.
-    /// </summary>
+    /// <summary>The number of ballots. Only the log has it once an anonymous poll has closed.</summary>
     public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Logged.Turnout) : _ballots.Count;
     /// <summary>The true number of ballots for each option, even while it is secret.</summary>
     public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];

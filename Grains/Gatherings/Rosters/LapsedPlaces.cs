@@ -26,9 +26,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
         return [.. lines.Where(it => RosterScope.HasLapsed(it.Info, actor, it.Expected)).Select(static it => it.Id)];
     }
 
-    /// <summary>
-    /// At the close, flags everybody who would no longer be put on the roster if the meeting opened now.
-    /// </summary>
+    /// <summary>At the close, flags everybody who would not be on the roster if the meeting opened now.</summary>
     internal static void Mark(GatheringInfo info, UnitOfWork work)
     {
         // Places from a list do not lapse, except in a secretaries' meeting, where they depend on still holding office.

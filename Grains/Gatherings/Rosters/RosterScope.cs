@@ -114,9 +114,7 @@ public static class RosterScope
             || (isSummoner && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
     }
 
-    /// <summary>
-    /// Who may summon. A meeting that votes takes the secretary, a stand-in they named, or the clerk.
-    /// </summary>
+    /// <summary>Who may summon. A meeting that votes takes the secretary, their stand-in, or the clerk.</summary>
     public static Refusal? AuthorizeSummoner(GatheringInfo info, Actor actor) =>
         info.Type switch
         {

@@ -84,9 +84,7 @@ public sealed class OpinionRows(string gathering, int round)
     public SqlWrite Delete(string id) =>
         SqlWrite.May($"delete from opinion where gathering = {gathering} and id = {id}");
 
-    /// <summary>
-    /// Stores an opinion's final rank (standing), and how many joined, saw, judged and agreed with it.
-    /// </summary>
+    /// <summary>Stores an opinion's final rank (standing), and how many joined, saw, judged and agreed.</summary>
     public SqlWrite Store(OpinionResult result) =>
         SqlWrite.May(
             $"""

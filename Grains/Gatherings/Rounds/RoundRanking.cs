@@ -8,9 +8,7 @@ namespace Grains.Gatherings;
 /// groups the opinions released together, Picked adds it to the minutes, and Dispute is its author's objection to a
 /// hiding.
 /// </summary>
-/// <param name="Standing">
-/// Its rank at the close: 0 if the round has no order, and null while it runs or if it predates stored ranks.
-/// </param>
+/// <param name="Standing">Its final rank. 0 in an unranked round; null in a running or an old one.</param>
 [method: ExplicitConstructor]
 public sealed record OpinionRow(
     string Id,
@@ -177,9 +175,7 @@ public sealed class RoundRanking
         return new FoundOpinion(View(opinion, isOfficer), head == opinion ? null : View(head, isOfficer));
     }
 
-    /// <summary>
-    /// Lower-ranked opinions that could be merged into this one, by shared pairs of adjacent characters.
-    /// </summary>
+    /// <summary>Lower-ranked opinions that share enough pairs of adjacent characters to be merged in.</summary>
     public OpinionText[] FindSimilarBelow(string id)
     {
         var (position, pairs) = (_positions[id], _pairs.Value);

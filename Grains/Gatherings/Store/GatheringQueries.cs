@@ -254,12 +254,10 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         ];
 
     /// <summary>
-    /// Returns an SQL condition that is true if the gathering <c>g</c> is for this member. A frozen roster decides
-    /// that. Before the freeze, the member's offices, memberships and category do. The alternatives are, in order: on
-    /// the frozen roster; the minute-taker; invited by a list (Invitation is null otherwise); a committee member at its
-    /// meeting; an officer whose home branch is elsewhere; a home member; a member in another way, such as an
-    /// enterprise's seat or a life group. A path ends in '/', and '0' follows '/', so swapping them gives the end of
-    /// its subtree's range.
+    /// An SQL condition: the gathering <c>g</c> is for this member. The alternatives are, in order: on the frozen
+    /// roster; the minute-taker; invited by a list (Invitation is null otherwise); and, before the freeze, a committee
+    /// member at its meeting, an officer from another branch, a home member, or a member in another way, such as by an
+    /// enterprise's seat. Replacing a path's final '/' with '0' gives the end of its subtree's range.
     /// </summary>
     public static Sql Covers(string member) =>
         $"""

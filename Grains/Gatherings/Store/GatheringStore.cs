@@ -47,9 +47,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
     }
 
-    /// <summary>
-    /// Inserts the gathering with an empty log (head 0) under the random id <paramref name="epoch"/>.
-    /// </summary>
+    /// <summary>Inserts the gathering with an empty log (head 0), whose random id is the epoch.</summary>
     public static Sql Insert(GatheringInfo info, GatheringTerms terms, string epoch) =>
         $"""
             insert into gathering (

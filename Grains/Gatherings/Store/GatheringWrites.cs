@@ -116,9 +116,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     /// <summary>At most one per poll and member. A second secret ballot is a bug, and fails the commit.</summary>
     public IReadOnlyList<Ballot> Ballots { get; init; } = [];
 
-    /// <summary>
-    /// The totals of anonymous polls, which PollSeals encrypts. Null counts end a poll and delete them.
-    /// </summary>
+    /// <summary>Each anonymous poll's totals, which PollSeals encrypts. Null counts delete them.</summary>
     public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
 
     /// <summary>The infrequent writes, such as terms, excuses, minutes, flags and posting rules.</summary>

@@ -101,9 +101,7 @@ public sealed class Summoning(
         return paths.Length == 0 ? [] : [.. await database.Query<string>($"select id from node where path in {paths}")];
     }
 
-    /// <summary>
-    /// Whether the actor may call any meeting: by post, as secretary or stand-in, or for a grid's centre.
-    /// </summary>
+    /// <summary>Whether the actor may call any meeting: by post, as a stand-in, or for a grid's centre.</summary>
     public static bool MaySummon(Actor actor, string path) =>
         Rights.AuthorizeSummon(actor, path) is null || Rights.Chairs(actor, path) || Rights.LeadsCentreOf(actor, path);
 

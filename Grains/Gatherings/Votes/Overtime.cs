@@ -13,9 +13,7 @@ public sealed class Overtime(Room room)
     /// <summary>The election that this meeting has begun, until the grain finds it finished or cancelled.</summary>
     public string? RunningElection { get; set; }
 
-    /// <summary>
-    /// When an open vote's last hour begins: the planned end, or the vote's opening if that is later.
-    /// </summary>
+    /// <summary>When an open vote's last hour begins: the later of the planned end and its opening.</summary>
     public DateTimeOffset OvertimeBegins => _lastVote.OpenedAt > room.EndsAt ? _lastVote.OpenedAt : room.EndsAt;
 
     public bool AwaitsNextVote(DateTimeOffset now)

@@ -131,9 +131,7 @@ internal sealed class VoteStore(
         });
     }
 
-    /// <summary>
-    /// Destroys written opinions on a vote that was never held. Null counts delete their encrypted row.
-    /// </summary>
+    /// <summary>Destroys written opinions on a vote never held. Null counts delete their encrypted row.</summary>
     private sealed record UnusedOpinions(string Gathering, string Key) : RelationWrite
     {
         public override IEnumerable<RowWrite> Rows() => [];

@@ -25,9 +25,7 @@ public sealed class VotesState(AttendanceState attendance)
 
     /// <summary>Members who have lost their vote since the meeting opened.</summary>
     public HashSet<string> Lost { get; } = [];
-    /// <summary>
-    /// The votes announced before the meeting, each with the advance votes of those who will be absent.
-    /// </summary>
+    /// <summary>The votes announced before the meeting, each with absent members' advance votes.</summary>
     public List<WrittenOpinions> Announced { get; } = [];
     public VoteRecord[] All => [.. _boxes.Select(static box => box.Vote)];
 
