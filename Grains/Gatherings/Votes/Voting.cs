@@ -292,8 +292,8 @@ public sealed class Voting(Room room, UnitOfWork work)
     public static IEnumerable<Candidate> MayScrutinise(Room room) =>
         room.Attendance.People.Where(who => who.Expected && room.Votes.IsPresent(who, VoteMethod.Paper)).Select(Named);
 
-    // A meeting that was held on paper and entered later (Votes.Late) has no live page, so make the pages of its
-    // summoner and scrutineers reload their own data.
+    // A meeting that was held on paper and entered later has no live page, so make the pages of its summoner and
+    // scrutineers reload their own data.
     private void Notify(VoteRecord vote, bool ring)
     {
         var notices = new Changes().Push(room.Info.Summoner, NoticeKinds.Me, room.Info.Summoner);
