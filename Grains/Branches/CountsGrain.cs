@@ -93,7 +93,17 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     {
         if (_recount is not { EndedAt: null })
         {
-            _recount = new RecountState(clock.Now(), null, 0, _position, 0, 0, 0, [], Failed: false);
+            _recount = new RecountState(
+                StartedAt: clock.Now(),
+                EndedAt: null,
+                Progress: 0,
+                Seq: _position,
+                Nodes: 0,
+                People: 0,
+                Differences: 0,
+                Where: [],
+                Failed: false
+            );
             RunRecount(_recount).Ignore();
         }
 
@@ -170,6 +180,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
             var step = await CountsFolder.Step(store, [_tree, .. otherTrees], _position, cancellation);
             if (step.Recount)
             {
+                // A bulk change forces a reload. The metrics count it as a recount that found no difference.
                 await LoadTree(cancellation);
                 CountsMetrics.Recounted(0);
                 return;
@@ -231,12 +242,13 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
     /// Brings the fresh tree and the current one to the end of the log. Returns false if a bulk change in the log
     /// forced a full reload, which leaves nothing to compare.
     /// </summary>
-    private async Task<bool> AlignTrees(CountsTree fresh, long position)
+    private async Task<bool> AlignTrees(CountsTree fresh, long freshPosition)
     {
         var tree = _tree;
-        if (await AdvanceTree(fresh, position, _position) && await AdvanceTree(tree, _position, position))
+        // Only the tree that is behind moves. For the other, the call does nothing.
+        if (await AdvanceTree(fresh, freshPosition, _position) && await AdvanceTree(tree, _position, freshPosition))
         {
-            _position = Math.Max(_position, position);
+            _position = Math.Max(_position, freshPosition);
             await ApplyLog([fresh], CancellationToken.None);
         }
         else
@@ -244,6 +256,7 @@ internal sealed partial class CountsGrain(CountsStore store, TimeProvider clock,
             await LoadTree(CancellationToken.None);
         }
 
+        // A reload, here or inside ApplyLog, has replaced _tree.
         return ReferenceEquals(tree, _tree);
     }
 

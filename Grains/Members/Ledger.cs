@@ -4,8 +4,7 @@ namespace Grains.Members;
 
 /// <summary>
 /// The part of a member's ledger of study points that <see cref="MemberGrain"/> keeps in memory: the last sequence
-/// number (the head) and the entries of a few days. An award claims points under a rule for a source, such as one
-/// gathering. The ledger turns it into an entry, worth what the rule's caps still allow. That happens before the
+/// number (the head) and the entries of a few days. An award claims points under a rule for a source, such as a quiz. The ledger turns it into an entry, worth what the rule's caps still allow. That happens before the
 /// commit, so after a failed one the grain discards the ledger and reads the database again.
 /// </summary>
 internal sealed class Ledger(
@@ -34,6 +33,7 @@ internal sealed class Ledger(
     /// <summary>Returns the existing entries that have the award's rule and source, including reversals.</summary>
     public async Task<IReadOnlyList<LedgerEntry>> FindDuplicates(Award award)
     {
+        // The source of a daily award contains its date, as in "2026-05-01/2" for that day's second quiz point.
         var isCacheEnough =
             !award.Reverses
             && _today is { } today
@@ -76,15 +76,15 @@ internal sealed class Ledger(
     private async Task<LedgerEntry?> DecideEntry(Award award, PointRule rule, DateOnly date)
     {
         var day = await GetDay(date);
-        var duplicates = await FindDuplicates(award);
-        if (duplicates.Any(e => e.Reversal == award.Reverses))
+        var entriesForSource = await FindDuplicates(award);
+        if (entriesForSource.Any(e => e.Reversal == award.Reverses))
         {
             return null;
         }
 
         if (award.Reverses)
         {
-            var given = duplicates.FirstOrDefault(e => !e.Reversal);
+            var given = entriesForSource.FirstOrDefault(e => !e.Reversal);
             return given is null ? null : CreateEntry(award, rule.Version, -given.Points, given.LocalDate);
         }
 
@@ -95,8 +95,8 @@ internal sealed class Ledger(
     private LedgerEntry CreateEntry(Award award, int version, int points, DateOnly date) =>
         new(member, _head + 1, award.Rule, version, award.Source, points, date, award.At, award.Reverses);
 
-    // Counts what the rule has awarded for one group of sources, such as one gathering: the stored entries plus those
-    // of this batch.
+    // Counts what the rule has awarded for one group of sources, which share the part before "/". PerSource caps this
+    // count. It is the stored entries plus those of this batch.
     private async Task<int> CountInGroup(Award award)
     {
         var group = Caps.GroupOf(award.Source);

@@ -15,9 +15,11 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
         "member, seq, rule, rule_version, source, points, local_date, at, reversal"
     );
 
+    // An award is due while it waits in the outbox table award_due. The flag "reverses" there is "reversal" in the
+    // ledger. SQLite runs "each" for every row, and PostgreSQL runs "all" once.
     private static readonly RowStatement DeleteDueAward = new(
-        "delete from award_due where member = $1 and rule = $2 and source = $3 and reverses = $4",
-        """
+        each: "delete from award_due where member = $1 and rule = $2 and source = $3 and reverses = $4",
+        all: """
         delete from award_due d
         using unnest($1, $2, $3, $4) as f (member, rule, source, reverses)
         where d.member = f.member and d.rule = f.rule and d.source = f.source and d.reverses = f.reverses
@@ -31,14 +33,14 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
     );
 
     private static readonly RowStatement InsertDueAward = new(
-        """
+        each: """
         insert into award_due (member, rule, source, reverses, gathering, at)
         select $1, $2, $3, $4, $5, $6
         where not exists (
             select 1 from ledger where member = $1 and rule = $2 and source = $3 and reversal = $4)
         on conflict do nothing
         """,
-        """
+        all: """
         insert into award_due (member, rule, source, reverses, gathering, at)
         select f.* from unnest($1, $2, $3, $4, $5, $6) as f (member, rule, source, reverses, gathering, at)
         where not exists (
@@ -51,8 +53,10 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
     public IReadOnlyList<LedgerEntry> Entries { get; init; } = [];
     public IReadOnlyList<ParticipationWrite> Participation { get; init; } = [];
 
+    /// <summary>Entries are numbered per member, so two batches of one member never share a transaction.</summary>
     public override string Sequence => Member;
 
+    /// <summary>The batch may wait a moment to share a transaction with others.</summary>
     public override bool CanWait => true;
 
     public override int Growth => Entries.Count;
@@ -95,7 +99,7 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
 
     public override void Write(RowWriter writer)
     {
-        var (entries, paid, events) = (
+        var (entries, noLongerDue, events) = (
             writer.Rows(InsertEntry),
             writer.Rows(DeleteDueAward),
             writer.Rows(InsertParticipation)
@@ -115,7 +119,7 @@ public sealed record LedgerWrites(string Member, long Head) : WriteBatch
                 .Add();
             if (!PointRules.IsNeverDue(entry.Rule))
             {
-                paid.Bind(entry.Member).Bind(entry.Rule).Bind(entry.Source).Bind(entry.Reversal).Add();
+                noLongerDue.Bind(entry.Member).Bind(entry.Rule).Bind(entry.Source).Bind(entry.Reversal).Add();
             }
         }
 

@@ -18,12 +18,12 @@ public enum VirtualState
 }
 
 /// <summary>
-/// The stored state of a virtual branch or life group, which members found themselves outside the formal organisation
-/// tree. It has all that the rules need to decide a command, and never the roster.
+/// The stored state of a virtual branch or life group, which members set up on their own outside the formal
+/// organisation tree. It has all that the rules need to decide a command, and never the roster.
 /// </summary>
 /// <param name="Node">Its id.</param>
 /// <param name="County">
-/// The committee that supervises it. Null if it is in the central queue, which the root organisation supervises.
+/// The committee that supervises it. Null if the root organisation supervises it (the "central queue").
 /// </param>
 /// <param name="CountyPath">That committee's path in the tree, or null if there is none or it was dissolved.</param>
 /// <param name="MemberSummons">Whether ordinary members may summon gatherings.</param>
@@ -36,6 +36,7 @@ public enum VirtualState
 /// Rises with each change. A change is committed only if this version is still the stored one.
 /// </param>
 /// <param name="ElectionId">The election that was running when the row was read.</param>
+/// <param name="Reason">Why the supervising officers suspended or dissolved it.</param>
 [method: ExplicitConstructor]
 public sealed record VirtualBranchRow(
     string Node,
@@ -98,12 +99,14 @@ public sealed record VirtualElection(
 
 /// <summary>The progress of a running election.</summary>
 /// <param name="Tally">Null if it was lost with its encryption key (ADR 9). Everybody then votes again.</param>
-/// <param name="Waiting">Electors who have not voted. The list may be incomplete, but then it has at least two.</param>
+/// <param name="Waiting">
+/// Electors who have not voted. It may stop after two, which is enough to show that a ballot is not the last.
+/// </param>
 internal sealed record VirtualTurnout(SecretTally? Tally, string[] Waiting);
 
 /// <summary>One member's relation to a virtual branch or life group.</summary>
 /// <param name="Requested">Whether the member has applied to join.</param>
-/// <param name="Memberships">How many virtual branches, or how many life groups, the member is in.</param>
+/// <param name="Memberships">How many of the same kind (virtual branch or life group) the member is in.</param>
 /// <param name="Rules">The latest version of the rules that the member has signed, or 0.</param>
 /// <param name="Pledge">The same for the secretary's pledge.</param>
 /// <param name="Elector">

@@ -5,10 +5,10 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// Runs one virtual branch or life group, which members found themselves outside the formal organisation tree. It
-/// handles one command at a time: <see cref="VirtualRules"/> decides it, <see cref="CommandRunner"/> commits it, and
-/// members and applicants are notified. The cached <see cref="VirtualBranchState"/> changes only after the commit, so a
-/// failure needs no rollback.
+/// Runs one virtual branch or life group (an interest group), which members set up on their own outside the formal
+/// organisation tree. It handles one command at a time: <see cref="VirtualRules"/> decides it,
+/// <see cref="CommandRunner"/> commits it, and members and applicants are notified. The cached
+/// <see cref="VirtualBranchState"/> changes only after the commit, so a failure needs no rollback.
 /// </summary>
 [PreferLocalPlacement]
 internal sealed class VirtualBranchGrain(
@@ -22,7 +22,14 @@ internal sealed class VirtualBranchGrain(
     IOptions<VirtualBranchOptions> options
 ) : Grain, IVirtualBranchGrain
 {
-    private static readonly VirtualMemberStatus NonMember = new(false, false, 0, 0, 0, false);
+    private static readonly VirtualMemberStatus NonMember = new(
+        Member: false,
+        Requested: false,
+        Memberships: 0,
+        Rules: 0,
+        Pledge: 0,
+        Elector: false
+    );
 
     private readonly VirtualBranchState _state = new($"{context.GrainId.Key}", queries);
 
@@ -54,13 +61,16 @@ internal sealed class VirtualBranchGrain(
     {
         if (
             await _state.Current() is { IsRunning: true } row
-            && CreateRules(row, NonMember, [], clock.Now()).RecordSecretaryVisit(actor) is { } changes
+            && CreateRules(row, NonMember, texts: [], clock.Now()).RecordSecretaryVisit(actor) is { } changes
         )
         {
             await commands.Run(ApplyAfterCommit(changes));
         }
     }
 
+    /// <summary>
+    /// At the deadline, settles the running election, or else checks whether the secretary is active.
+    /// </summary>
     public async Task Tick()
     {
         var now = clock.Now();
@@ -69,7 +79,7 @@ internal sealed class VirtualBranchGrain(
             return;
         }
 
-        var rules = CreateRules(row, NonMember, [], now);
+        var rules = CreateRules(row, NonMember, texts: [], now);
         var changes = row.Election is { } election
             ? rules.Tick(await queries.Turnout(Id, election))
             : rules.Tick(row.Secretary is { } secretary ? await history.LastAttended(Id, secretary, row.SeenAt) : null);
@@ -93,9 +103,10 @@ internal sealed class VirtualBranchGrain(
             return CommonRefusals.NotFound;
         }
 
-        var rules = CreateRules(row, await queries.GetStatus(Id, actor.Member), [], clock.Now());
+        var rules = CreateRules(row, await queries.GetStatus(Id, actor.Member), texts: [], clock.Now());
         if (rules.AuthorizeElector(actor) is { } refusal)
         {
+            // A retry that comes after the election has ended succeeds, if its receipt is still kept.
             return await queries.LastElection(Id) is { } last && await boxes.HasTaken(last, actor.Member, request)
                 ? null
                 : refusal;
@@ -133,6 +144,7 @@ internal sealed class VirtualBranchGrain(
                 .Decide(actor, command);
     }
 
+    /// <summary>The texts are the rules and the pledge that members sign. Only commands that sign need them.</summary>
     private VirtualRules CreateRules(
         VirtualBranchRow row,
         VirtualMemberStatus status,

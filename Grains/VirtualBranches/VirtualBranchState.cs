@@ -39,13 +39,14 @@ internal sealed class VirtualBranchState(string node, VirtualQueries queries)
         }
         else if (_row is { ElectionId: { } election, Election: null })
         {
+            // Apply has left the election out, so that it is read again here.
             _row = _row with { Election = await queries.Election(election) };
         }
 
         return _row;
     }
 
-    /// <summary>Updates the cache with committed writes that were decided on this state.</summary>
+    /// <summary>Updates the cache with committed writes, which must have been computed from this cached row.</summary>
     public void Apply(IEnumerable<RelationWrite> writes)
     {
         foreach (var write in writes)
@@ -61,6 +62,7 @@ internal sealed class VirtualBranchState(string node, VirtualQueries queries)
                         ElectionId = after.Election?.Id,
                         Election = null,
                     };
+                    // A branch that is closed or dissolved has no applicants.
                     _applicants = after.IsRunning ? _applicants : [];
                     break;
                 case ApplicationMade made:

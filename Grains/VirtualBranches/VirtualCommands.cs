@@ -4,7 +4,8 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// Founds a virtual branch or life group, with the founder as its secretary. A life group has no texts to sign.
+/// Founds a virtual branch (id <c>v-…</c>) or a life group (an interest group, id <c>l-…</c>) outside the formal
+/// organisation tree, with the founder as its secretary. A life group has no texts to sign.
 /// </summary>
 /// <param name="County">The id of the supervising committee, or null for the root organisation.</param>
 /// <param name="Rules">The version of the rules that the founder signs.</param>
@@ -42,6 +43,8 @@ public sealed record SignTexts(string? RequestId, [property: Id(0)] long Rules, 
     : VirtualCommand(RequestId);
 
 /// <summary>The secretary edits the settings.</summary>
+/// <param name="MemberSummons">Whether ordinary members may summon gatherings.</param>
+/// <param name="Was">The values that the editor saw, by which a conflicting edit is detected.</param>
 [GenerateSerializer, Immutable, Alias("change-virtual")]
 public sealed record ChangeVirtual(
     string? RequestId,
@@ -73,8 +76,8 @@ public sealed record StandForPost(string? RequestId, [property: Id(0)] long Pled
 public sealed record CastVote(string? RequestId, [property: Id(0)] string? Candidate) : VirtualCommand(RequestId);
 
 /// <summary>
-/// Moves it to another supervising county committee, or with null to the root organisation. Its secretary may do this, and
-/// so may the officers in charge if they give a reason.
+/// Moves the virtual branch to another supervising county committee, or with null to the root organisation. Its
+/// secretary may do this, and so may the officers of the supervising committee if they give a reason.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("move-county")]
 public sealed record MoveCounty(
@@ -83,7 +86,10 @@ public sealed record MoveCounty(
     [property: Id(1)] [Text(200)] string? Reason
 ) : VirtualCommand(RequestId);
 
-/// <summary>The officers in charge suspend, resume or dissolve it, and must give a reason.</summary>
+/// <summary>
+/// The officers of the supervising committee suspend, resume or dissolve the virtual branch, and must give a reason.
+/// The route chooses which.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("supervise-virtual")]
 public sealed record SuperviseVirtual(
     string? RequestId,

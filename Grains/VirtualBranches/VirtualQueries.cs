@@ -66,9 +66,9 @@ public sealed record County(string Node, string Name, string? Above);
 public sealed record Signers(long Members, long Secretaries);
 
 /// <summary>
-/// The queries about virtual branches and life groups, which members found themselves outside the formal organisation
-/// tree. Their grain and their routes use them. Rosters are read only in pages, so a large branch costs no more than a
-/// small one.
+/// The queries about virtual branches and life groups, which members set up on their own outside the formal
+/// organisation tree. Their grain and their routes use them. Rosters are read only in pages, so a large branch costs no
+/// more than a small one.
 /// </summary>
 public sealed class VirtualQueries(HubDatabase database) : IFeature
 {
@@ -89,6 +89,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         select o.member from office o where o.node = v.node and o.until is null and o.role in ('Secretary', 'GroupLeader')
         """;
 
+    /// <summary>Returns the stored state with its running election. The row's type explains the columns.</summary>
     public async Task<VirtualBranchRow?> Row(string node, CancellationToken cancellation = default)
     {
         var row = await database.First<VirtualBranchRow>(
@@ -104,6 +105,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         return row?.ElectionId is { } id ? row with { Election = await Election(id, cancellation) } : row;
     }
 
+    /// <summary>Returns the few values by which the grain sees whether its cached row is outdated.</summary>
     internal Task<VirtualStamp?> Stamp(string node) =>
         database.First<VirtualStamp>(
             $"""
@@ -138,14 +140,15 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         );
     }
 
+    /// <summary>Returns the election's encrypted count of ballots, or null if it was lost.</summary>
     internal Task<SecretTally?> Tally(string node, VirtualElection election) =>
         SecretTally.Read(database, node, election.Id, election.EmptyTally());
 
     internal async Task<VirtualTurnout> Turnout(string node, VirtualElection election)
     {
         var tally = await Tally(node, election);
-        // Callers only need to know whether two or more have yet to vote, and any (ballots + 2) electors include two
-        // who have not.
+        // Callers only ask whether nobody, or only the current voter, has yet to vote. So a partial list will do: any
+        // (ballots + 2) electors include two who have not voted.
         var electors = await database.Query<string>($"{Electors(node)} limit {(tally?.Ballots ?? 0) + 2}");
         return new VirtualTurnout(tally, [.. electors.Where(member => tally?.HasVoted(member) != true)]);
     }
@@ -190,7 +193,10 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             )
         )!;
 
-    /// <summary>Returns the latest version of each text that is in force at <paramref name="now"/>.</summary>
+    /// <summary>
+    /// Returns the rules and the pledge that members sign, in the versions in force at <paramref name="now"/>. Each
+    /// says whether <paramref name="member"/>, if one is given, has signed it.
+    /// </summary>
     public Task<IReadOnlyList<SignedText>> Texts(
         DateTimeOffset now,
         string member = "",
@@ -226,7 +232,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             )
         )!;
 
-    /// <summary>Returns the ids of the branches whose deadline has passed, the most overdue first.</summary>
+    /// <summary>Returns the branches whose election or secretary's activity is due for a check, oldest first.</summary>
     public Task<IReadOnlyList<string>> Due(DateTimeOffset now, int count, CancellationToken cancellation = default) =>
         database.Query<string>(
             $"select node from virtual_branch where due_at <= {now} order by due_at limit {count}",

@@ -3,6 +3,8 @@ namespace Grains.VirtualBranches;
 /// <summary>
 /// The rules about the secretary's post in a virtual branch or life group: handing it over, and electing a new
 /// secretary when the post is vacant or its holder is inactive. Each method returns a refusal or the changes to commit.
+/// From the other part come <c>row</c> (the stored state), <c>status</c> (the actor's relation to the branch) and
+/// <c>now</c>. <c>Save(row, row)</c> raises only the version, so that a racing command fails.
 /// </summary>
 internal sealed partial class VirtualRules
 {
@@ -11,19 +13,19 @@ internal sealed partial class VirtualRules
         !IsLeader(actor) ? VirtualRefusals.LeaderOnly
         : row.Election is not null ? VirtualRefusals.Electing
         : heir is not null && (heir == row.Secretary || !status.Member) ? VirtualRefusals.Heir
-        : Succeed(actor, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir)
+        : NewChanges(actor, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", others: [heir, row.Heir])
             .Save(row, WithSecretaryActive(row) with { Heir = heir });
 
-    private Changes Accept(Actor actor, long pledge) =>
+    private Changes Accept(Actor actor, long pledgeVersion) =>
         row.Heir != actor.Member || !status.Member ? VirtualRefusals.Offer
         : row.Election is not null ? VirtualRefusals.Electing
-        : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledge)) is { } refusal ? refusal
-        : Succeed(actor, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {actor.Member}")
+        : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledgeVersion)) is { } refusal ? refusal
+        : NewChanges(actor, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {actor.Member}")
             .Save(row, WithSecretaryActive(row) with { Secretary = actor.Member, Heir = null })
             .PassPost(row, actor.Member, now)
-            .Sign(row, actor.Member, SignedText.Pledge, pledge, now);
+            .Sign(row, actor.Member, SignedText.Pledge, pledgeVersion, now);
 
-    private Changes StandAsCandidate(Actor actor, long pledge)
+    private Changes StandAsCandidate(Actor actor, long pledgeVersion)
     {
         if (AuthorizeElector(actor) is { } notYours)
         {
@@ -31,20 +33,20 @@ internal sealed partial class VirtualRules
         }
 
         var election = row.Election!;
-        var freePlace = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
+        var freeTallyIndex = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
         return election.Candidates.Contains(actor.Member) ? new Changes().Answer("stands")
-            : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledge)) is { } refusal ? refusal
-            : freePlace >= VirtualBranchLimits.MaxCandidates ? VirtualRefusals.Candidates
-            : Succeed(actor, "stands", VirtualActions.Stand, election.Id)
+            : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledgeVersion)) is { } refusal ? refusal
+            : freeTallyIndex >= VirtualBranchLimits.MaxCandidates ? VirtualRefusals.Candidates
+            : NewChanges(actor, "stands", VirtualActions.Stand, election.Id)
                 .Save(row, row)
                 .Must(
                     $"""
                     insert into virtual_candidate (election, member, at, place)
-                        values ({election.Id}, {actor.Member}, {now}, {freePlace})
+                        values ({election.Id}, {actor.Member}, {now}, {freeTallyIndex})
                     on conflict (election, member) do update set withdrawn = 0
                     """
                 )
-                .Sign(row, actor.Member, SignedText.Pledge, pledge, now);
+                .Sign(row, actor.Member, SignedText.Pledge, pledgeVersion, now);
     }
 
     /// <summary>
@@ -57,6 +59,7 @@ internal sealed partial class VirtualRules
         var refusal =
             turnout.Tally?.HasVoted(actor.Member) == true ? VirtualRefusals.Voted
             : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate
+            // An account that was reset cannot vote until its owner is confirmed.
             : actor.CheckOwner();
         if (refusal is not null)
         {
@@ -96,7 +99,7 @@ internal sealed partial class VirtualRules
         return row.Secretary is not null && now < seen + options.SilentAfter
             ? new Changes().Save(row, row with { SeenAt = seen, DueAt = seen + options.SilentAfter })
             : OpenElection(
-                Succeed(null, "opened", VirtualActions.Election),
+                NewChanges(null, "opened", VirtualActions.Election),
                 row,
                 row.Secretary is null ? "vacant" : "silent"
             );
@@ -136,8 +139,8 @@ internal sealed partial class VirtualRules
     // vote: nobody stood, nobody voted, or those who got votes have left.
     private Changes SettleElection(VirtualElection election, SecretTally tally)
     {
-        var changes = Succeed(null, "settled", VirtualActions.Elected, election.Id, election.Candidates)
-            .Write(new SealedTally(row.Node, election.Id, null));
+        var changes = NewChanges(null, "settled", VirtualActions.Elected, election.Id, others: election.Candidates)
+            .Write(new SealedTally(row.Node, election.Id, Tally: null));
         if (
             election.Candidates.Where(c => VotesOf(c) > 0).OrderByDescending(VotesOf).FirstOrDefault() is not { } winner
         )

@@ -3,10 +3,10 @@ using Platform.Organisation;
 namespace Grains.VirtualBranches;
 
 /// <summary>
-/// The business rules of a virtual branch or life group (an interest group), which members found themselves outside the
-/// formal organisation tree. For each command of <see cref="VirtualBranchGrain"/> it returns the <see cref="Changes"/>
-/// to commit, to which a refusal converts implicitly. It does no I/O, so the same arguments always give the same
-/// result. This part has membership and supervision.
+/// The business rules of a virtual branch or life group (an interest group), which members set up on their own outside
+/// the formal organisation tree. For each command of <see cref="VirtualBranchGrain"/> it returns the
+/// <see cref="Changes"/> to commit, to which a refusal converts implicitly. It does no I/O, so the same arguments
+/// always give the same result. This part has membership and supervision.
 /// </summary>
 /// <param name="status">The actor's relation to the branch, unless a method says that it is another member's.</param>
 /// <param name="texts">The current versions of the rules and the pledge that members sign.</param>
@@ -26,7 +26,7 @@ internal sealed partial class VirtualRules(
             JoinVirtual join => Join(actor, join),
             TakeBackRequest => !applicants.Contains(actor.Member)
                 ? VirtualRefusals.Request
-                : Succeed(actor, "taken-back", VirtualActions.TakeBack)
+                : NewChanges(actor, "taken-back", VirtualActions.TakeBack)
                     .Save(row, row)
                     .DropRequest(row.Node, actor.Member),
             AnswerRequest answer => AnswerApplication(actor, answer),
@@ -62,8 +62,8 @@ internal sealed partial class VirtualRules(
         }
 
         var changes = row.OpenJoining
-            ? AddMember(Succeed(actor, "joined", VirtualActions.Join), actor.Member, bySecretary: IsLeader(actor))
-            : Succeed(actor, "requested", VirtualActions.Ask)
+            ? AddMember(NewChanges(actor, "joined", VirtualActions.Join), actor.Member, bySecretary: IsLeader(actor))
+            : NewChanges(actor, "requested", VirtualActions.Ask)
                 .Save(row, row)
                 .Request(row.Node, actor.Member, now)
                 .Then(
@@ -84,13 +84,13 @@ internal sealed partial class VirtualRules(
         return !IsLeader(actor) ? VirtualRefusals.LeaderOnly
             : !applicants.Contains(member) ? VirtualRefusals.Request
             : !answer.Agree
-                ? Succeed(actor, "refused", VirtualActions.Refuse, member, member)
+                ? NewChanges(actor, "refused", VirtualActions.Refuse, detail: member, others: [member])
                     .Save(row, WithSecretaryActive(row))
                     .DropRequest(row.Node, member)
                     .Then(notice)
             : row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
             : status.Memberships >= options.Most ? VirtualRefusals.TooMany
-            : AddMember(Succeed(actor, "agreed", VirtualActions.Agree, member, member), member, bySecretary: true)
+            : AddMember(NewChanges(actor, "agreed", VirtualActions.Agree, member, others: [member]), member, bySecretary: true)
                 .Then(notice);
     }
 
@@ -107,12 +107,12 @@ internal sealed partial class VirtualRules(
         var after = row with { Members = row.Members - 1, Heir = row.Heir == member ? null : row.Heir };
         if (after.Members == 0)
         {
-            return Succeed(actor, "closed", VirtualActions.Close)
+            return NewChanges(actor, "closed", VirtualActions.Close)
                 .Leave(row.Node, member, now)
                 .End(row, after with { State = VirtualState.Closed }, now);
         }
 
-        var left = Succeed(actor, "left", VirtualActions.Leave).Leave(row.Node, member, now);
+        var left = NewChanges(actor, "left", VirtualActions.Leave).Leave(row.Node, member, now);
         if (row.Secretary == member)
         {
             var vacant = after with { Secretary = null, Heir = null };
@@ -129,7 +129,7 @@ internal sealed partial class VirtualRules(
         || (sign.Rules != 0 && !IsCurrentVersion(SignedText.Rules, sign.Rules))
         || (sign.Pledge != 0 && !IsCurrentVersion(SignedText.Pledge, sign.Pledge))
             ? VirtualRefusals.Texts
-        : Succeed(actor, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
+        : NewChanges(actor, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
             .Sign(row, actor.Member, SignedText.Rules, sign.Rules, now)
             .Sign(row, actor.Member, SignedText.Pledge, sign.Pledge, now);
 
@@ -143,11 +143,12 @@ internal sealed partial class VirtualRules(
             OpenJoining = row.OpenJoining,
             MemberSummons = row.MemberSummons,
         };
+        // request.Was has the values that the editor saw. A field that somebody else has changed too is a clash.
         var clash = Edits.Merge(request, stored, out var change);
         var (name, topic, about) = CleanTexts(change.Name, change.Topic, change.About);
         return !IsLeader(actor) ? VirtualRefusals.LeaderOnly
             : (clash ?? ValidateTexts(name, topic, about)) is { } refusal ? refusal
-            : Succeed(actor, "changed", VirtualActions.Change)
+            : NewChanges(actor, "changed", VirtualActions.Change)
                 .Save(
                     row,
                     WithSecretaryActive(row) with
@@ -161,15 +162,19 @@ internal sealed partial class VirtualRules(
                 );
     }
 
-    /// <summary>Moves it to another supervising committee (county). Without one, the root supervises it.</summary>
+    /// <summary>
+    /// Moves it to another supervising committee (county). Without one, the root supervises it, which the audit calls
+    /// "queue".
+    /// </summary>
     private Changes Move(Actor actor, MoveCounty move)
     {
+        // Null means too long, or missing although required. The secretary need not give a reason.
         var reason = Texts.Read(() => move.Reason, required: !IsLeader(actor));
         return !row.IsSupervisedBy(actor) && !(IsLeader(actor) && row.Kind == NodeKind.Virtual)
                 ? VirtualRefusals.LeaderOnly
             : reason is null ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
-            : Succeed(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
+            : NewChanges(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
                 .Save(row, row with { County = move.County })
                 .Must(
                     $"""
@@ -192,15 +197,18 @@ internal sealed partial class VirtualRules(
         {
             (VirtualState.Active, true) => new Changes().Answer("resumed"),
             (VirtualState.Suspended, true) => new Changes().Answer("suspended"),
-            (VirtualState.Active, _) => Succeed(actor, "resumed", VirtualActions.Resumed).Save(row, after),
-            (VirtualState.Suspended, _) => Succeed(actor, "suspended", VirtualActions.Suspended).Save(row, after),
-            (VirtualState.Dissolved, _) => Succeed(actor, "dissolved", VirtualActions.Dissolved)
+            (VirtualState.Active, _) => NewChanges(actor, "resumed", VirtualActions.Resumed).Save(row, after),
+            (VirtualState.Suspended, _) => NewChanges(actor, "suspended", VirtualActions.Suspended).Save(row, after),
+            (VirtualState.Dissolved, _) => NewChanges(actor, "dissolved", VirtualActions.Dissolved)
                 .End(row, after with { Members = 0 }, now),
             _ => CommonRefusals.Invalid,
         };
     }
 
-    /// <summary>Returns a refusal unless the actor may be a member of this kind of organisation.</summary>
+    /// <summary>
+    /// Returns a refusal unless the actor may be a member of this kind of organisation. With <c>OnlyMobile</c>, a
+    /// virtual branch takes only mobile members, who are registered elsewhere than where they take part.
+    /// </summary>
     public static Refusal? AuthorizeBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
         kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder)
             ? null
@@ -237,7 +245,7 @@ internal sealed partial class VirtualRules(
     /// Starts the changes of an accepted command: its result, its audit entry, and notices to the actor, the secretary
     /// and <paramref name="others"/>.
     /// </summary>
-    private Changes Succeed(
+    private Changes NewChanges(
         Actor? actor,
         string result,
         string action,

@@ -57,9 +57,11 @@ public sealed class VirtualService(
         }
 
         var now = clock.Now();
+        // This is the newest version, even if it is not in force yet.
         var current = (await queries.Texts(DateTimeOffset.MaxValue)).FirstOrDefault(t =>
             t.Document == request.Document
         );
+        // Required returns null for a text that is empty or too long.
         string?[] titles = [Texts.Required(() => request.TitleZh), Texts.Required(() => request.TitleEn)];
         string?[] bodies = [Texts.Required(() => request.TextZh), Texts.Required(() => request.TextEn)];
         if (current is null || request.Version != current.Version + 1 || titles.Contains(null) || bodies.Contains(null))
@@ -67,6 +69,7 @@ public sealed class VirtualService(
             return VirtualRefusals.Text;
         }
 
+        // A time that is missing, past or not valid means now.
         var from = Math.Max(
             request.EffectiveAt is { } at and < VirtualQueries.MaxMoment ? at : 0,
             now.ToUnixTimeMilliseconds()
@@ -96,7 +99,7 @@ public sealed class VirtualService(
         IReadOnlyList<(string Member, DateTimeOffset At)> roster,
         long rules,
         long pledge,
-        int max
+        int maxMemberships
     )
     {
         var changes = new Changes()
@@ -118,7 +121,7 @@ public sealed class VirtualService(
             );
         foreach (var (member, at) in roster)
         {
-            changes.Join(row.Node, row.Kind, member, at, max).Sign(row, member, SignedText.Rules, rules, at);
+            changes.Join(row.Node, row.Kind, member, at, maxMemberships).Sign(row, member, SignedText.Rules, rules, at);
         }
 
         return changes
@@ -130,7 +133,7 @@ public sealed class VirtualService(
     /// <summary>Validates a request to found a branch, and returns a refusal or the changes to commit.</summary>
     internal async Task<Changes> Found(string id, Actor actor, FoundVirtual found, DateTimeOffset now)
     {
-        var (kind, me, max) = (OutsideTree.KindOf(id), actor.Member, options.Value.Most);
+        var (kind, me, maxMemberships) = (OutsideTree.KindOf(id), actor.Member, options.Value.Most);
         var (name, topic, about) = VirtualRules.CleanTexts(found.Name, found.Topic, found.About);
         var texts = await queries.Texts(now);
         bool Signs(string document, long version) =>
@@ -141,7 +144,7 @@ public sealed class VirtualService(
             ?? (
                 !Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
                 : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County
-                : (await queries.GetStatus(id, me)).Memberships >= max ? VirtualRefusals.TooMany
+                : (await queries.GetStatus(id, me)).Memberships >= maxMemberships ? VirtualRefusals.TooMany
                 : null
             );
         if (refusal is not null)
@@ -151,28 +154,28 @@ public sealed class VirtualService(
 
         // Any member may summon a gathering until the leader switches that off.
         var row = new VirtualBranchRow(
-            id,
+            Node: id,
             kind,
             name,
-            me,
-            now,
+            Founder: me,
+            FoundedAt: now,
             topic,
             about,
-            kind == NodeKind.Virtual ? found.County : null,
-            null,
+            County: kind == NodeKind.Virtual ? found.County : null,
+            CountyPath: null,
             VirtualState.Active,
-            null,
+            Reason: null,
             found.OpenJoining,
             MemberSummons: true,
             Members: 1,
-            me,
-            null,
-            now,
-            now + options.Value.SilentAfter,
-            1
+            Secretary: me,
+            Heir: null,
+            SeenAt: now,
+            DueAt: now + options.Value.SilentAfter,
+            Version: 1
         );
         return new Changes()
-            .Write(CreateWrites(row, [(me, now)], found.Rules, found.Pledge, max))
+            .Write(CreateWrites(row, [(me, now)], found.Rules, found.Pledge, maxMemberships))
             .Audit(VirtualActions.Found, id, $"rules {found.Rules}, pledge {found.Pledge}")
             .Push(me, NoticeKind, id)
             .Answer("founded");

@@ -2,14 +2,15 @@ namespace Grains.VirtualBranches;
 
 /// <summary>
 /// Extension methods that add the SQL for changing a virtual branch or life group to a command's <see cref="Changes"/>.
-/// A change includes <see cref="Save"/>, which fails the whole commit if the branch's version has changed since the
-/// decision.
+/// Callers add <see cref="Save"/>, which fails the commit if the branch's version has changed since the decision. A
+/// <c>Must</c> statement fails the commit if it changes no row, and a <c>May</c> statement does not.
 /// </summary>
 internal static class VirtualWrites
 {
     public static Changes Save(this Changes changes, VirtualBranchRow row, VirtualBranchRow after) =>
         changes.Write(new BranchSaved(row, after));
 
+    /// <summary>Stores the member's application to join.</summary>
     public static Changes Request(this Changes changes, string node, string member, DateTimeOffset at) =>
         changes.Write(new ApplicationMade(node, member, at));
 
@@ -53,8 +54,8 @@ internal static class VirtualWrites
             );
 
     /// <summary>
-    /// Records that the member signed this version of a text. Signing again changes nothing, and life groups have
-    /// nothing to sign.
+    /// Records that the member signed this version of a text. Version 0 means that the text is not signed. Signing
+    /// again changes nothing, and life groups have nothing to sign.
     /// </summary>
     public static Changes Sign(
         this Changes changes,
@@ -75,6 +76,7 @@ internal static class VirtualWrites
                 """
             );
 
+    /// <summary>Ends the current leader's office (<c>row.Post</c>), and gives it to another member.</summary>
     public static Changes PassPost(this Changes changes, VirtualBranchRow row, string to, DateTimeOffset at) =>
         changes
             .May(
@@ -90,7 +92,10 @@ internal static class VirtualWrites
             )
             .May($"delete from virtual_candidate where election = {election.Id} and withdrawn = 1");
 
-    /// <summary>Closes or dissolves the branch, and ends its memberships, offices, applications and election.</summary>
+    /// <summary>
+    /// Closes or dissolves the branch, and ends its memberships, offices, applications and election, whose tally is
+    /// destroyed.
+    /// </summary>
     public static Changes End(this Changes changes, VirtualBranchRow row, VirtualBranchRow after, DateTimeOffset at)
     {
         changes
@@ -99,6 +104,6 @@ internal static class VirtualWrites
             .May($"update membership set until = {at} where node = {row.Node} and until is null")
             .May($"update office set until = {at}, ended_at = {at} where node = {row.Node} and ended_at is null")
             .May($"delete from join_request where node = {row.Node}");
-        return row.Election is { } election ? changes.Write(new SealedTally(row.Node, election.Id, null)) : changes;
+        return row.Election is { } election ? changes.Write(new SealedTally(row.Node, election.Id, Tally: null)) : changes;
     }
 }

@@ -26,10 +26,15 @@ public static class ApiHosting
             }
         );
         api.AddEndpointFilter(RefuseMalformedId);
+        // Marks a retried command, and refuses other content under the same request id.
         api.AddEndpointFilter(Repeats.Filter);
+        // Reads the header in which an officer states what the level above has decided on paper.
         api.AddEndpointFilter(OutsideDecisions.Filter);
+        // Withholds the names that the caller may not see, and logs the access to personal data.
         api.AddEndpointFilter(endpoints.ServiceProvider.GetRequiredService<Showing>().Filter);
+        // Adds to a refusal which texts were too long.
         api.AddEndpointFilter(LongTexts.Filter);
+        // Runs the handler again if a conflicting change was committed first.
         api.AddEndpointFilter(Answers.UntilDecided);
         ((IEndpointConventionBuilder)api).Finally(OpenRoutes.CloseUndeclared);
         // The API document describes a shared schema as the first route uses it, so this order is part of the document.
@@ -40,11 +45,13 @@ public static class ApiHosting
         )
         {
             var group = api.MapGroup("").WithTags(TagOf(routes));
+            // The routes of an optional feature (a part) are refused while it is switched off.
             if (routes.GetCustomAttribute<PartOfAttribute>() is { } part)
             {
                 group.WithMetadata(part).AddEndpointFilter(PartFilter.Filter);
             }
 
+            // Only marked routes are open to an account that was reset and whose owner is not confirmed yet.
             if (routes.GetCustomAttribute<OpenToUnconfirmedAttribute>() is { } open)
             {
                 group.WithMetadata(open);

@@ -20,11 +20,11 @@ public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDupl
     private const ushort EnableConnectProtocol = 8;
 
     /// <summary>Holds a full frame with its headers. Kestrel's own writer sends each 4 KB separately.</summary>
-    private static readonly StreamPipeWriterOptions Records = new(minimumBufferSize: 32 * 1024, leaveOpen: true);
+    private static readonly StreamPipeWriterOptions LargeBuffer = new(minimumBufferSize: 32 * 1024, leaveOpen: true);
 
-    private readonly PipeWriter _tls = Create(tls, Records);
+    private readonly PipeWriter _tls = Create(tls, LargeBuffer);
 
-    /// <summary>Where the first frame is written, until it is sent.</summary>
+    /// <summary>The memory that holds the first frame: null before it is written, and empty once it is sent.</summary>
     private Memory<byte>? _preface;
 
     public PipeReader Input => input;
@@ -81,6 +81,7 @@ public sealed class Http2Pages(PipeReader input, Stream tls) : PipeWriter, IDupl
     // The first frame may be GOAWAY instead of SETTINGS, if Kestrel did not understand the client.
     private static void DeclineSockets(Span<byte> frame)
     {
+        // A frame begins with its length in three bytes, and its type.
         if (frame is not [0, 0, var length, SettingsFrame, ..])
         {
             return;

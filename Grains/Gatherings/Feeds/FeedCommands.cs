@@ -12,7 +12,7 @@ public enum FeedKind
 
 /// <summary>
 /// Opens a feed for the member who sends the command; no command opens another member's. The answer's <c>Seq</c> is the
-/// feed's number.
+/// feed's number, as in <see cref="CloseFeed.Number"/> and <see cref="SharedScreen.Feed"/>.
 /// </summary>
 /// <param name="Tap">The id that the page gave to the member's tap on the button. It identifies retries.</param>
 /// <param name="Resume">
@@ -29,8 +29,8 @@ public sealed record OpenFeed(
 ) : RoomCommand(Actor)
 {
     /// <summary>
-    /// The page may send a newer frame while the last is still being delivered, so the answer to a frame is delayed
-    /// only briefly.
+    /// True if the page may send a newer video frame while the last is still on its way to the viewers. The grain paces
+    /// a page by delaying its answer to each frame: briefly if true, and otherwise until the frame is delivered.
     /// </summary>
     [Id(4)]
     public bool Overtakes { get; init; }
@@ -52,7 +52,7 @@ public sealed record SeeFeeds(Actor Actor) : RoomCommand(Actor)
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Feeds.DecideSee(this);
 }
 
-/// <summary>The screen that everybody sees.</summary>
+/// <summary>The screen that everybody sees, with the id (<c>By</c>) and name of the member who shares it.</summary>
 /// <param name="Feed">The number of its feed.</param>
 /// <param name="Since">Unix milliseconds.</param>
 [GenerateSerializer, Immutable, Alias("shared-screen")]

@@ -12,6 +12,7 @@ internal sealed class FeedNodes
 
     public int Viewers => Audiences.Sum(static it => it.Viewers);
 
+    /// <summary>A node that has paused cameras to save traffic reports a camera rate of 0.</summary>
     public bool AnyPausesCameras => Audiences.Any(static it => it.CameraRate == 0);
 
     private IEnumerable<FeedAudience> Audiences =>
@@ -21,15 +22,17 @@ internal sealed class FeedNodes
         _nodes[node] = (observer, audience, now + FeedLimits.Lease);
 
     /// <summary>
-    /// The bytes a second that the most constrained node can send to each viewer. Without viewers there is no limit,
-    /// and 0 means that no node forwards this kind of feed.
+    /// The bytes a second that the most constrained node can send to each viewer. Without viewers there is no limit.
+    /// Nodes that have paused cameras are left out, so 0 means that all have. A screen is never paused.
     /// </summary>
     public int RateOf(FeedKind kind) =>
         !Audiences.Any() ? int.MaxValue
         : kind == FeedKind.Screen ? Audiences.Min(static it => it.ScreenRate)
         : Audiences.Select(static it => it.CameraRate).Where(static it => it > 0).DefaultIfEmpty().Min();
 
-    /// <summary>Pushes the list of open feeds if it has changed, and drops the nodes whose lease has run out.</summary>
+    /// <summary>
+    /// Pushes the list of open feeds if it has changed, and then drops the nodes whose lease has run out.
+    /// </summary>
     public void Notify(OpenFeeds feeds, DateTimeOffset now)
     {
         foreach (var (node, (observer, _, until)) in _nodes)

@@ -30,6 +30,7 @@ internal sealed class FeedTraffic(
         }
 
         _nodes.Renew(node, observer, audience, now());
+        // The screen's next frame waits until this node has sent what its viewers still lack.
         room.Feeds.State.Screen?.Postpone(audience.Backlog, now());
         foreach (var feed in audience.WantedKeys)
         {
@@ -52,10 +53,8 @@ internal sealed class FeedTraffic(
             .CountBy(static node => node)
             .Select(static it => it.Value);
         // Guests have no connection, and may ask any node.
-        return new FeedCrowd(
-            viewers.Length,
-            perNode.DefaultIfEmpty().Max() + viewers.Count(static it => !it.Connected)
-        );
+        var onFullestNode = perNode.DefaultIfEmpty().Max() + viewers.Count(static it => !it.Connected);
+        return new FeedCrowd(viewers.Length, onFullestNode);
     }
 
     public async Task<FeedAnswer> SendFrame(string member, int feed, byte[] frame)
@@ -103,7 +102,8 @@ internal sealed class FeedTraffic(
         }
 
         var header = sent with { Feed = feed.Shown.Number, At = at.ToUnixTimeMilliseconds() };
-        // A rate of 0 means that no node forwards this kind of feed, and then nothing limits it.
+        // The rate is in bytes a second. At 0 the feed is paused on every node: its frames cost no traffic, and
+        // DelayAnswer holds the sender back instead.
         var rate = _nodes.RateOf(kind) is > 0 and var allowed ? allowed : int.MaxValue;
         if (feed.TryAccept(header, rate, IntervalOf(kind), at))
         {
@@ -128,12 +128,14 @@ internal sealed class FeedTraffic(
     /// </summary>
     private async Task DelayAnswer(PacedFeed feed, bool isIdle)
     {
+        // AnswerAt is DueAt, or earlier for a sender whose frames may overtake each other.
         var untilDue = (isIdle ? feed.DueAt : feed.AnswerAt) - now();
         var hasNothingToDo = IsPaused(feed) || (isIdle && !feed.NeedsKeyFrame && untilDue <= TimeSpan.Zero);
         var wait = hasNothingToDo || untilDue > FeedLimits.MaxHold ? FeedLimits.MaxHold : untilDue;
         if (wait > TimeSpan.Zero)
         {
-            // Timers round down, and the answer must not come before its time.
+            // A request for a key frame, or closing the feed, ends the wait early. Timers round down, and the answer
+            // must not come before its time.
             var timed = feed.Signalled.WaitAsync(wait + TimeSpan.FromMilliseconds(1), clock);
             await timed.ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext
@@ -150,13 +152,15 @@ internal sealed class FeedTraffic(
 
     private FeedStatus StatusOf(Room room, PacedFeed feed) =>
         new(
+            // The next frame may come a quarter of an interval early. Paused means on any node, and IsPaused on all.
             Ready: !IsPaused(feed) && feed.DueAt - now() < IntervalOf(feed.Shown.Kind) / 4,
             feed.NeedsKeyFrame,
             _nodes.Viewers,
             (int)feed.DeliveryTime.TotalMilliseconds,
             feed.IsSlowed,
             Paused: feed.Shown.Kind == FeedKind.Camera && _nodes.AnyPausesCameras,
-            feed.Shown.Kind == FeedKind.Screen ? room.Stage.Microphones.State.ScreenNumber : null
+            // A screen's sound is sent like that of a microphone.
+            Microphone: feed.Shown.Kind == FeedKind.Screen ? room.Stage.Microphones.State.ScreenNumber : null
         )
         {
             Rate = _nodes.RateOf(feed.Shown.Kind) is < int.MaxValue and var rate ? rate : null,

@@ -4,8 +4,9 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Decides who may share a screen or open a camera in a gathering; each is called a feed. A feed lapses when its page
-/// stops sending, and may then be resumed for a while. The gathering's log (its proceedings) records whose screen is
-/// shared. For cameras it records only that some are open, so that pages know when to request frames.
+/// stops sending, and may then be opened again for a while without a new tap on the button. The gathering's log (its
+/// proceedings) records whose screen is shared. For cameras it records only that some are open, so that pages know when
+/// to request frames.
 /// </summary>
 public sealed class Feeds(Room room)
 {
@@ -33,15 +34,10 @@ public sealed class Feeds(Room room)
             return Done with { Seq = own.Shown.Number, At = work.At };
         }
 
-        // A page that has only lost its network opens its feed as if it were new.
+        // Resume is meant for a restart of the hub. A lapsed feed is closed here, so its page gets a new one.
         open = State.HasLapsed(open) ? open with { Resume = false } : open;
-        var refusal = AuthorizeFeed(open.Actor, open.Kind)
-            ?? (
-                !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
-                : open.Resume && !State.MayResume(open) ? FeedRefusals.Closed
-                : open.Kind == FeedKind.Screen ? OpenScreen(open, work)
-                : OpenCamera(open, own, work)
-            );
+        var refusal = AuthorizeFeed(open.Actor, open.Kind) ?? ValidateOpen(open);
+        refusal ??= open.Kind == FeedKind.Screen ? OpenScreen(open, work) : OpenCamera(open, own, work);
         return refusal is null
             ? Done with
             {
@@ -82,7 +78,8 @@ public sealed class Feeds(Room room)
     }
 
     /// <summary>
-    /// Whether the actor may watch. An officer who follows from the console has no seat, but may watch too.
+    /// Whether the actor may watch. An officer who follows from the console has no seat, but sits in as an observer and
+    /// may watch too.
     /// </summary>
     public RoomAnswer DecideSee(SeeFeeds see)
     {
@@ -115,7 +112,8 @@ public sealed class Feeds(Room room)
 
     /// <summary>
     /// Closes the feeds of members who have lost the right to one, or whose page has gone. It runs after every turn, so
-    /// that no command has to remember it.
+    /// that no command has to remember it. It also requests a key frame when a recording starts, and gives a shared
+    /// screen's sound its microphone.
     /// </summary>
     public void CloseInvalid(UnitOfWork work)
     {
@@ -157,6 +155,11 @@ public sealed class Feeds(Room room)
         room.Stage.Microphones.State.FollowScreen(screenWithSound?.Owner);
     }
 
+    private Refusal? ValidateOpen(OpenFeed open) =>
+        !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
+        : open.Resume && !State.MayResume(open) ? FeedRefusals.Closed
+        : null;
+
     private void Close(PacedFeed feed, UnitOfWork work)
     {
         State.Close(feed);
@@ -195,6 +198,7 @@ public sealed class Feeds(Room room)
         }
     }
 
+    /// <summary>Nobody may have a feed while the gathering is split into breakout groups.</summary>
     private Refusal? AuthorizeFeed(Actor actor, FeedKind kind) =>
         !room.IsVisibleTo(actor) ? CommonRefusals.NotFound
         : !room.IsOpen ? GatheringRefusals.NotOpen
@@ -226,6 +230,7 @@ public sealed class Feeds(Room room)
         State.Close(State.Screen);
         State.Open(open, number, work.At);
         var screen = new SharedScreen(number, open.Actor.Member, open.Actor.Name, work.At.ToUnixTimeMilliseconds());
+        // The screen replaces a video on stage. Music, a film that is sound only, plays on.
         room.SetProceedings(work, room.Proceedings with { Screen = screen, Film = room.FilmShow.Music });
         work.Audit(open.Actor.Member, StageActions.Screen, room.Id);
         return null;

@@ -9,13 +9,16 @@ namespace Grains.Gatherings;
 /// </param>
 public sealed class FeedsState(long fence)
 {
+    /// <summary>
+    /// Feed numbers wrap at 16 bits. Each activation starts this far beyond where the last one started.
+    /// </summary>
     private const int NumbersPerFence = 4_099;
 
     private readonly List<PacedFeed> _open = [];
 
     /// <summary>
-    /// For each member who has had a feed: the id of the tap with which it may be resumed, or null after a deliberate
-    /// close.
+    /// For each member who has had a feed: the id that their page gave to the tap on the button, which the page sends
+    /// again to resume the feed. Null once the feed is closed.
     /// </summary>
     private readonly Dictionary<(string Member, FeedKind Kind), string?> _resumable = [];
 
@@ -44,6 +47,7 @@ public sealed class FeedsState(long fence)
 
     public void ForgetLapses(Predicate<PacedFeed> which) => _lapsed.RemoveAll(which);
 
+    /// <summary>Whether the page asks for a feed that lapsed. It then gets a new one without another tap.</summary>
     public bool HasLapsed(OpenFeed open) =>
         _lapsed.Exists(it => (it.Owner.Member, it.Shown.Kind, it.Tap) == (open.Actor.Member, open.Kind, open.Tap));
 
@@ -59,7 +63,7 @@ public sealed class FeedsState(long fence)
         }
     }
 
-    /// <param name="taken">A number that is in use although no feed here has it.</param>
+    /// <param name="taken">The number of the screen that the log names, which after a restart is not open here.</param>
     public int NextNumber(int? taken)
     {
         int number;
@@ -80,7 +84,7 @@ public sealed class FeedsState(long fence)
         NoteChange();
     }
 
-    /// <summary>Closes a feed. It cannot be resumed: the member must tap again.</summary>
+    /// <summary>Closes a feed and wakes its waiting sender. Unless it lapsed, the member must tap again.</summary>
     public void Close(PacedFeed? feed)
     {
         if (feed is not null && _open.Remove(feed))

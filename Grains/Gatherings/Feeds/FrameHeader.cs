@@ -21,6 +21,9 @@ public readonly record struct FrameHeader(
 {
     public const int Bytes = 23;
 
+    private const FrameTraits TraitsThatSendersMaySet =
+        FrameTraits.Key | FrameTraits.FullRange | FrameTraits.Bt601 | FrameTraits.Unchanged;
+
     public bool IsKey => Traits.HasFlag(FrameTraits.Key);
 
     /// <summary>Reads the header of a frame that has already been validated.</summary>
@@ -42,11 +45,13 @@ public readonly record struct FrameHeader(
         frame.Length > Bytes
         && From(frame) is { Width: > 0, Height: > 0 } header
         && header.Length == frame.Length - Bytes
-        && (header.Traits & ~(FrameTraits.Key | FrameTraits.FullRange | FrameTraits.Bt601 | FrameTraits.Unchanged)) == 0
+        && (header.Traits & ~TraitsThatSendersMaySet) == 0
         && (long)header.Width * header.Height <= FeedLimits.MaxPixels
-        && frame[Bytes..] is [0, 0, 1, ..] or [0, 0, 0, 1, ..]
+        && HasH264StartCode(frame[Bytes..])
             ? header
             : null;
+
+    private static bool HasH264StartCode(ReadOnlySpan<byte> payload) => payload is [0, 0, 1, ..] or [0, 0, 0, 1, ..];
 
     /// <summary>Builds a whole frame from this header and the payload.</summary>
     public byte[] WithPayload(ReadOnlySpan<byte> payload)
@@ -76,6 +81,7 @@ public enum FrameTraits
 
     /// <summary>It can be decoded without any earlier frame.</summary>
     Key = 1,
+    /// <summary>Its colour values use the full range of 0 to 255, and otherwise the limited range of video.</summary>
     FullRange = 2,
 
     /// <summary>Its colours follow BT.601, and otherwise BT.709.</summary>

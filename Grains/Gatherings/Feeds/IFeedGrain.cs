@@ -9,8 +9,8 @@ namespace Grains.Gatherings;
 public interface IFeedGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Passes a frame on to the web nodes if it is of this person's open feed. The answer is held back until the next frame
-    /// may come, so that a page in the background needs no timer.
+    /// Passes a frame on to the web nodes if it is of this person's open feed. The answer is held back until the next
+    /// frame may come, for at most <see cref="FeedLimits.MaxHold"/>, so that a page in the background needs no timer.
     /// </summary>
     /// <param name="frame">
     /// An empty frame means that the sender has nothing new, and is waiting to be asked for a key frame.
@@ -27,7 +27,7 @@ public interface IFeedGrain : IGrainWithStringKey
     Task<FeedCrowd?> GetCrowd();
 }
 
-/// <summary>How many would receive a screen or a film: everybody in the room who is not on site.</summary>
+/// <summary>How many would receive a screen or an uploaded video: all in the room who attend remotely.</summary>
 [GenerateSerializer, Immutable, Alias("feed-crowd")]
 public sealed record FeedCrowd([property: Id(0)] int Viewers, [property: Id(1)] int OnFullestNode);
 
@@ -42,6 +42,7 @@ public interface IFeedObserver : IGrainObserver
     Task Frame([Immutable] byte[] frame);
 }
 
+/// <summary>An open feed, with the id and name of the member who sends it.</summary>
 [GenerateSerializer, Immutable, Alias("feed")]
 public sealed record Feed(
     [property: Id(0)] int Number,
@@ -54,8 +55,8 @@ public sealed record Feed(
 [GenerateSerializer, Immutable, Alias("open-feeds")]
 public sealed record OpenFeeds([property: Id(0)] long Version, [property: Id(1)] Feed[] All);
 
-/// <summary>What one web node can send to each of its viewers, in bytes a second.</summary>
-/// <param name="CameraRate">Of each camera; 0 while cameras have given way there.</param>
+/// <summary>A web node's report of its viewers. The rates are the bytes a second that it can send to each.</summary>
+/// <param name="CameraRate">For each camera; 0 while the node has paused cameras to save traffic.</param>
 /// <param name="WantedKeys">The feeds for which a viewer on that node needs a key frame.</param>
 /// <param name="Backlog">
 /// How long the node needs, within its traffic budget, to send the screen's frames that viewers still lack.
@@ -78,7 +79,7 @@ public sealed record FeedAnswer([property: Id(0)] Refusal? Refusal, [property: I
 /// <param name="Delay">Milliseconds that the budget for traffic needs to bring the last frame to every viewer.</param>
 /// <param name="Slowed">The budget holds the frame rate down.</param>
 /// <param name="Paused">For a camera: it has been paused to save traffic, so some or all viewers do not get it.</param>
-/// <param name="Microphone">The number for the packets of a screen's sound; absent while the room has no voice.</param>
+/// <param name="Microphone">The microphone id that a screen's sound is sent under; absent in a text-only room.</param>
 [GenerateSerializer, Immutable, Alias("feed-status")]
 public sealed record FeedStatus(
     [property: Id(0)] bool Ready,

@@ -2,7 +2,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The pacing state of one open video feed (a shared screen or a camera): when its next frame may be sent, whether that
-/// has to be a key frame, and the sender's rate limit.
+/// has to be a key frame, and the sender's rate limit. The sender is paced by holding back the answer to its call.
 /// </summary>
 public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset openedAt)
 {
@@ -19,13 +19,15 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     private const int MaxBytesAfterKey = 3 * 1024 * 1024;
     private const int MaxFramesAfterKey = 600;
 
-    /// <summary>Key frames for a recording take at most a tenth of the room's traffic.</summary>
+    /// <summary>
+    /// Key frames for a recording are this many delivery times apart, so they take a tenth of the traffic.
+    /// </summary>
     private const int DeliveriesBetweenKeys = 10;
     private static readonly TimeSpan RecordedKeyEvery = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// A sender that replaces undelivered frames may send this often, however long delivery to everybody takes. The
-    /// hall's screen gets every frame.
+    /// A sender that replaces undelivered frames may send this often, however long delivery to everybody takes. Slow
+    /// viewers skip frames, but the hall's screen, which is served first, gets all of them.
     /// </summary>
     private static readonly TimeSpan OvertakeEvery = TimeSpan.FromMilliseconds(300);
 
@@ -38,11 +40,16 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     /// <summary>How many seconds of the rate limit's allowance are used up.</summary>
     private double _spent;
 
+    /// <summary>The feed as it is listed to viewers.</summary>
     public Feed Shown => shown;
+
+    /// <summary>The id that the page gave to the tap on the button which opened the feed.</summary>
     public string Tap => opened.Tap;
     public bool WithSound => opened.WithSound;
     public Actor Owner { get; set; } = opened.Actor;
     public DateTimeOffset LastCallAt { get; private set; } = openedAt;
+
+    /// <summary>When the next frame is due, so that the last has time to reach every viewer.</summary>
     public DateTimeOffset DueAt { get; private set; } = openedAt;
 
     /// <summary>The answer to the last frame is delayed until then.</summary>
@@ -70,8 +77,8 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
     }
 
     /// <summary>
-    /// Requests key frames regularly during a recording. Without ffmpeg, cutting a recording loses the screen up to its
-    /// next key frame.
+    /// Requests key frames regularly during a recording. If a part of it is cut out later and ffmpeg is not installed,
+    /// the screen is lost from the cut up to the next key frame.
     /// </summary>
     public void RequestKeyFrameIfDue(DateTimeOffset now)
     {
@@ -130,10 +137,10 @@ public sealed class PacedFeed(Feed shown, OpenFeed opened, DateTimeOffset opened
         // The sender is paced to half of the rate limit.
         var uploadTime = TimeSpan.FromSeconds(2.0 * frame.Length / MaxBytes);
         // The time between the last answer and this frame counts towards the interval.
-        var from = DueAt > now - interval ? DueAt : now - interval;
+        var earliestStart = DueAt > now - interval ? DueAt : now - interval;
         // A key frame replaces whatever the nodes have not sent yet.
-        from = frame.IsKey && from > now ? now : from;
-        DueAt = from + new[] { interval, DeliveryTime, uploadTime }.Max();
+        var start = frame.IsKey && earliestStart > now ? now : earliestStart;
+        DueAt = start + new[] { interval, DeliveryTime, uploadTime }.Max();
         _overtakeAt = now + (uploadTime > OvertakeEvery ? uploadTime : OvertakeEvery);
         return true;
     }

@@ -18,6 +18,8 @@ public sealed class FilmShow(Room room)
     {
         var current = room.Proceedings.Film;
         var sameFilm = current?.Id == cue.Film?.Id ? current : null;
+        // No film starts during breakout groups. Only the chair or the lecturer, who "lead", may control another
+        // member's film, or displace another member's screen or video.
         var refusal =
             room.Stage.AuthorizePresent(cue.Actor) is { } notOnStage ? notOnStage
             : cue.Film is not null && room.Proceedings.Split is not null ? GroupRefusals.Out
@@ -53,6 +55,7 @@ public sealed class FilmShow(Room room)
         };
     }
 
+    /// <summary>Films run by the wall clock, which is the room's time plus the offset <c>ClockSet</c>.</summary>
     public bool IsPlaying(DateTimeOffset now) =>
         room.Proceedings.Film is { Playing: true } film
         && film.PositionAt((now + room.Terms.ClockSet).ToUnixTimeMilliseconds()) < film.Length;
@@ -66,6 +69,7 @@ public sealed class FilmShow(Room room)
         }
     }
 
+    /// <summary>Takes a video off the stage, but lets music play on.</summary>
     public void EndVideo(UnitOfWork work)
     {
         if (Music is null)
@@ -86,23 +90,24 @@ public sealed class FilmShow(Room room)
     /// The film's state after a command. <paramref name="sameFilm"/> is its state before, if it was on stage already. A
     /// film that is played at its end starts again.
     /// </summary>
-    private static StageFilm ApplyCue(StageFilm film, StageFilm? sameFilm, long? position, long now)
+    private static StageFilm ApplyCue(StageFilm requested, StageFilm? sameFilm, long? position, long now)
     {
         var reached = sameFilm?.PositionAt(now) ?? 0;
-        var startsAgain = film.Playing && reached == film.Length;
-        return sameFilm?.Playing == film.Playing && position is null && !startsAgain
-            ? sameFilm
-            : film with
+        var startsAgain = requested.Playing && reached == requested.Length;
+        var isUnchanged = sameFilm?.Playing == requested.Playing && position is null && !startsAgain;
+        return isUnchanged
+            ? sameFilm!
+            : requested with
             {
                 Position = position ?? (startsAgain ? 0 : reached),
                 At = now,
-                By = sameFilm?.By ?? film.By,
+                By = sameFilm?.By ?? requested.By,
             };
     }
 
     /// <summary>
-    /// The turn's time by the wall clock, which pages compare it with. The room's own time differs if the server's
-    /// clock has been set.
+    /// The time of the current command by the wall clock, which pages compare it with. The room's own time differs if
+    /// the server's clock has been set.
     /// </summary>
     private long WallTimeOf(UnitOfWork work) => (work.At + room.Terms.ClockSet).ToUnixTimeMilliseconds();
 }

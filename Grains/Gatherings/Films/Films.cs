@@ -3,12 +3,14 @@ using Dapper;
 namespace Grains.Gatherings;
 
 /// <summary>A video or sound file that can be played on stage.</summary>
-/// <param name="Media">Null until it has been converted.</param>
-/// <param name="Sound">The sound of a video alone.</param>
-/// <param name="Small">A rendition for large rooms and slow links.</param>
+/// <param name="Media">The media id of the converted file. Null until it has been converted.</param>
+/// <param name="Sound">The media id of a video's sound alone.</param>
+/// <param name="Small">The media id of a rendition for large rooms and slow links.</param>
 /// <param name="Length">In milliseconds.</param>
 /// <param name="Progress">Of the conversion, in percent.</param>
 /// <param name="Fault">The code of the refusal with which its file was rejected.</param>
+/// <param name="Played">Whether it has ever been put on stage.</param>
+/// <param name="At">When the upload began, or its conversion last made progress.</param>
 [method: ExplicitConstructor]
 public sealed record Film(
     string Id,
@@ -54,6 +56,7 @@ public sealed record Film(
 /// </summary>
 public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, IPersonalData
 {
+    /// <summary>A member's uploads in the table <c>film</c>, as their page of personal data lists them.</summary>
     public IEnumerable<MyDataPart> Parts =>
         [
             MyDataPart.OpenToUnconfirmed(
@@ -98,6 +101,7 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
             select {id}, {gathering}, {owner}, {name}, 0, 0, 0, 0, {now} where ({count}) < {FilmLimits.MaxFilms}
             on conflict do nothing
             """;
+        // The second statement records the request, so that a retry of the upload is recognised.
         var isBegun = await database.WriteAsync(
             async (_, transaction) =>
                 await transaction.Execute(insert) == 1
@@ -113,12 +117,14 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
     public async Task<bool> Advance(string id, int percent) =>
         await database.Execute($"update film set progress = {percent}, at = {clock.Now()} where id = {id}") == 1;
 
-    /// <summary>If the film has been removed meanwhile, the next clean-up takes its files.</summary>
-    public Task Finish(string id, string media, string? sound, Recording played, string? small = null) =>
+    /// <summary>
+    /// Marks the film as converted. If it has been removed meanwhile, the next clean-up takes its files.
+    /// </summary>
+    public Task Finish(string id, string media, string? sound, Recording converted, string? small = null) =>
         database.Execute(
             $"""
-            update film set media = {media}, sound = {sound}, small = {small}, video = {played.IsVideo},
-                length = {(long)(played.Duration * 1000)}, progress = 100, fault = null, at = {clock.Now()}
+            update film set media = {media}, sound = {sound}, small = {small}, video = {converted.IsVideo},
+                length = {(long)(converted.Duration * 1000)}, progress = 100, fault = null, at = {clock.Now()}
             where id = {id}
             """
         );
@@ -140,6 +146,6 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
             CancellationToken.None
         );
 
-    /// <summary>Their files go with the gathering's other media.</summary>
+    /// <summary>The SQL that deletes a gathering's films. Their files go with the gathering's other media.</summary>
     public static Sql Erase(string gathering) => $"delete from film where gathering = {gathering}";
 }

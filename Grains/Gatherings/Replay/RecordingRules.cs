@@ -15,9 +15,12 @@ public sealed class RecordingRules(Room room)
 
     public bool CannotStoreSound { get; set; }
 
-    /// <summary>A recording pauses while the gathering is split into breakout groups.</summary>
+    /// <summary>
+    /// Nothing is recorded during breakout groups (<c>Split</c>), although the state stays <c>On</c>.
+    /// </summary>
     public bool IsRecording => room.Proceedings is { Recording: RecordingState.On, Split: null };
 
+    /// <summary>Every vote but a resolution is about people: it fills posts, admits a member or elects.</summary>
     private bool IsAboutPeople =>
         IsEvaluating
         || room.Overtime.RunningElection is not null
@@ -35,7 +38,9 @@ public sealed class RecordingRules(Room room)
             return Refuse(notChair);
         }
 
-        if (set.On == (room.Proceedings.Recording == RecordingState.On) && room.Proceedings.RecordingPaused is null)
+        var isAlreadyAsRequested =
+            set.On == (room.Proceedings.Recording == RecordingState.On) && room.Proceedings.RecordingPaused is null;
+        if (isAlreadyAsRequested)
         {
             return Done with { At = work.At };
         }
@@ -77,10 +82,15 @@ public sealed class RecordingRules(Room room)
     public Proceedings AtItem(int item)
     {
         var next = room.Proceedings with { Current = item };
-        var isUnrecorded =
+        var wasNeverStartedOrHasEnded =
             next is { Recording: not (RecordingState.On or RecordingState.Barred), RecordingPaused: null };
-        return isUnrecorded ? next
-            : next.IsAtItemAboutPerson() ? next with { Recording = RecordingState.Barred, RecordingPaused = null }
+        if (wasNeverStartedOrHasEnded)
+        {
+            return next;
+        }
+
+        // Barred means stopped for privacy. At the next harmless item it becomes paused, which is Off with a flag.
+        return next.IsAtItemAboutPerson() ? next with { Recording = RecordingState.Barred, RecordingPaused = null }
             : next.Recording == RecordingState.On && room.Info.Type == GatheringType.Lesson ? next
             : next with { Recording = RecordingState.Off, RecordingPaused = true };
     }

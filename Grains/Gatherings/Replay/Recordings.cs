@@ -4,14 +4,18 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Stores and reads the recorded sound of gatherings. Each <see cref="Take"/> (a stretch of one speaker's sound) is
-/// stored as a media file owned by that speaker, named <c>start/length</c> and, unless it is a voice, <c>/source</c>.
-/// So backups, legal holds and expiry treat it like the gathering's other media.
+/// stored as a media file owned by that speaker, named <c>start/length</c> (in packets of 20 ms, the start since 1970)
+/// and, unless it is a voice, <c>/source</c>. So backups, legal holds and expiry treat it like the gathering's other
+/// media.
 /// </summary>
 public sealed class Recordings(HubDatabase database, MediaStore media, CommandRunner commands) : IFeature
 {
     public Task Save(string gathering, Take take) => Save(gathering, MediaPurpose.Sound, take);
 
-    /// <inheritdoc cref="ScreenRecordings.Replace"/>
+    /// <summary>
+    /// Adds writes that swap takes after a part of the recording was cut out. Each must change a row, so the commit
+    /// fails if an old take is gone. Until the commit, the new takes are staged as uploads without a gathering.
+    /// </summary>
     public async Task Replace(string gathering, StoredTake[] old, IEnumerable<Take> takes, Changes changes)
     {
         Array.ForEach(old, take => changes.Must(MediaStore.Remove($"id = {take.Media}")));
@@ -24,7 +28,7 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
 
     private Task<MediaRow> Save(string? gathering, MediaPurpose purpose, Take take) =>
         media.SaveAsync(
-            new NewMedia(take.Member, gathering, purpose, null, "application/octet-stream", 0, 0)
+            new NewMedia(take.Member, gathering, purpose, Original: null, "application/octet-stream", Width: 0, Height: 0)
             {
                 Name =
                     string.Create(CultureInfo.InvariantCulture, $"{take.Start}/{take.Length}")
@@ -97,6 +101,9 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
             speaker
         );
 
+    /// <summary>
+    /// Deletes the whole recording, including the screens that <see cref="ScreenRecordings"/> stores.
+    /// </summary>
     public async Task<Refusal?> Delete(string gathering, string actorId) =>
         await Any(gathering)
             ? await commands.Run(

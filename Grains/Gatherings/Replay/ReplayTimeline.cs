@@ -1,6 +1,9 @@
 namespace Grains.Gatherings;
 
-/// <summary>A stretch of one speaker's recorded sound (a <see cref="Take"/>), without its packets.</summary>
+/// <summary>
+/// A stretch of one speaker's recorded sound (a <see cref="Take"/>), without its packets. <c>Media</c> is the id of its
+/// file. <c>Start</c> (since 1970) and <c>Length</c> count packets of 20 ms.
+/// </summary>
 public sealed record StoredTake(
     string Media,
     string Member,
@@ -27,13 +30,14 @@ public sealed class ReplayTimeline
 {
     /// <summary>Three seconds and one second, in packets of 20 ms.</summary>
     private const int LongestSilence = 150;
-    private const int CutSilence = 50;
+    private const int ShortenedSilence = 50;
 
     public ReplayTimeline(IEnumerable<StoredTake> takes)
     {
         var placed = new List<PlacedTake>();
+        // The offset is recorded time minus replay position, and Length is the end of what is placed so far.
         long? offset = null;
-        // If two officers cut the recording at once, both may have saved the same remainder.
+        // If two officers delete a passage at once, both may have saved what is left of the same take.
         takes = takes.DistinctBy(static take => (take.Track, take.Start, take.Length));
         foreach (
             var take in takes.OrderBy(static it => it.Start).ThenBy(static it => it.Member, StringComparer.Ordinal)
@@ -42,7 +46,7 @@ public sealed class ReplayTimeline
             offset ??= take.Start;
             if (take.Start - offset > Length + LongestSilence)
             {
-                offset = take.Start - Length - CutSilence;
+                offset = take.Start - Length - ShortenedSilence;
             }
 
             placed.Add(new PlacedTake(take, (int)(take.Start - offset)));
@@ -73,7 +77,7 @@ public sealed class ReplayTimeline
                 lastOf.TryGetValue(next.Take.Track, out var index)
                 && turns[index] is var turn
                 && next.Position - turn.End <= LongestSilence
-                && next.Take.Start - next.Position == turn.Take.Start - turn.Position
+                && HaveNoShortenedSilenceBetween(turn, next)
             )
             {
                 turns[index] = turn with
@@ -88,5 +92,8 @@ public sealed class ReplayTimeline
         }
 
         return turns;
+
+        static bool HaveNoShortenedSilenceBetween(PlacedTake first, PlacedTake second) =>
+            second.Take.Start - second.Position == first.Take.Start - first.Position;
     }
 }

@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Grains.Gatherings;
 
-/// <summary>A run of recorded frames of a shared screen (a <see cref="ScreenTake"/>), without the frames.</summary>
+/// <summary>
+/// A run of recorded frames of a shared screen (a <see cref="ScreenTake"/>), without the frames. All times in this file
+/// are Unix milliseconds. <c>HasKey</c> says that the run begins with a key frame.
+/// </summary>
 public sealed record StoredScreenTake(string Media, string Member, long From, long To, bool HasKey)
 {
     public bool Touches(long from, long to) => From < to && To >= from;
@@ -16,7 +19,10 @@ public sealed class ScreenRecordings(HubDatabase database, MediaStore media) : I
 {
     public Task Save(string gathering, ScreenTake take) => Save(gathering, MediaPurpose.Screen, take);
 
-    /// <summary>Swaps takes in one commit, which fails if another cut or a withdrawal has removed one of the old ones.</summary>
+    /// <summary>
+    /// Adds writes that swap takes after a part of the recording was cut out. The commit fails if somebody has removed
+    /// an old take meanwhile. Until the commit, the new takes are staged as uploads without a gathering.
+    /// </summary>
     public async Task Replace(string gathering, StoredScreenTake[] old, ScreenTake[] takes, Changes changes)
     {
         Array.ForEach(old, take => changes.Must(MediaStore.Remove($"id = {take.Media}")));
@@ -48,13 +54,13 @@ public sealed class ScreenRecordings(HubDatabase database, MediaStore media) : I
         long from,
         long until,
         long after,
-        Stream to,
+        Stream output,
         CancellationToken cancellation
     )
     {
         var takes = await GetAll(gathering);
-        var key = Math.Max(0, Array.FindLastIndex(takes, it => it.HasKey && it.From <= from));
-        await Copy(takes.Skip(key).Where(it => it.To > after && it.From <= until), to, cancellation);
+        var lastWithKeyFrame = Math.Max(0, Array.FindLastIndex(takes, it => it.HasKey && it.From <= from));
+        await Copy(takes.Skip(lastWithKeyFrame).Where(it => it.To > after && it.From <= until), output, cancellation);
     }
 
     /// <summary>In order of time.</summary>
@@ -84,14 +90,14 @@ public sealed class ScreenRecordings(HubDatabase database, MediaStore media) : I
             new MemoryStream(take.Frames, writable: false)
         );
 
-    private async Task Copy(IEnumerable<StoredScreenTake> takes, Stream to, CancellationToken cancellation)
+    private async Task Copy(IEnumerable<StoredScreenTake> takes, Stream output, CancellationToken cancellation)
     {
         foreach (var take in takes)
         {
             await using var frames = await media.FindAsync(take.Media, cancellation) is { } row
                 ? await media.OpenAsync(row, cancellation)
                 : null;
-            await (frames ?? Stream.Null).CopyToAsync(to, cancellation);
+            await (frames ?? Stream.Null).CopyToAsync(output, cancellation);
         }
     }
 }

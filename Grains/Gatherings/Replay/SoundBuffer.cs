@@ -3,8 +3,10 @@ using System.Buffers.Binary;
 namespace Grains.Gatherings;
 
 /// <summary>A stretch of one person's recorded sound without a break, which is stored as one file.</summary>
-/// <param name="Start">In packets of 20 ms since 1970.</param>
-/// <param name="Packets"><see cref="SoundPackets"/>, numbered from 0 at the start.</param>
+/// <param name="Start">In packets of 20 ms since 1970. The length is in such packets too.</param>
+/// <param name="Packets">
+/// Each has a microphone's id (2 bytes), its number from 0 at the start (2), its length (1), and then Opus.
+/// </param>
 public sealed record Take(string Member, long Start, int Length, byte[] Packets, TakeSource Source = TakeSource.Voice)
 {
     /// <summary>
@@ -42,13 +44,13 @@ public sealed class SoundBuffer
     /// </summary>
     private const int MaxDrift = 75;
 
-    /// <inheritdoc cref="MaxDrift"/>
+    /// <summary>A bound on how far a packet's recorded time can differ from the clock.</summary>
     public static readonly TimeSpan Drift = TimeSpan.FromMilliseconds((MaxDrift + 1) * SoundPackets.PacketMilliseconds);
 
     private readonly Dictionary<(string, TakeSource), Track> _tracks = [];
     private readonly List<Take> _takes = [];
 
-    /// <param name="packets">Whole, and of one microphone.</param>
+    /// <param name="packets">Complete packets, all from one microphone.</param>
     public void Add(string member, ReadOnlySpan<byte> packets, DateTimeOffset now, TakeSource source = TakeSource.Voice)
     {
         if (!_tracks.TryGetValue((member, source), out var track))
@@ -56,6 +58,7 @@ public sealed class SoundBuffer
             _tracks[(member, source)] = track = new Track(member, source, _takes);
         }
 
+        // Arrival times count packets since 1970. The last packet arrives now, and the others are dated back from it.
         var arrival =
             (now.ToUnixTimeMilliseconds() / SoundPackets.PacketMilliseconds) - SoundPackets.Count(packets, out _);
         while (!packets.IsEmpty)
@@ -108,7 +111,9 @@ public sealed class SoundBuffer
                 Cut();
             }
 
-            (_last, _at) = (next, follows ? _at + step : Math.Max(arrival, _at + 1));
+            _last = next;
+            // A new take starts at the clock's time, but never before the previous take has ended.
+            _at = follows ? _at + step : Math.Max(arrival, _at + 1);
             _start = _packets.Count == 0 ? _at : _start;
             // The stored packet is renumbered from the start of the take.
             var number = (int)(_at - _start);

@@ -6,8 +6,9 @@ using Platform.Storage.Journal;
 namespace Grains.Gatherings;
 
 /// <summary>
-/// Buffers a recorded gathering's sound and shared screen, and saves them every few seconds. Saving runs beside the
-/// grain's turns, so no message waits for it, and its failure does not end the meeting.
+/// Buffers a recorded gathering's sound and shared screen, and saves them every few seconds as takes, which are
+/// stretches of one person's sound or screen. Saving runs beside the grain's turns, so no message waits for it, and its
+/// failure does not end the meeting.
 /// </summary>
 internal sealed class SoundRecorder(IServiceProvider services, IJournal journal, ILogger log)
 {
@@ -17,8 +18,8 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
     private static readonly TimeSpan SaveEvery = TimeSpan.FromSeconds(2.5);
 
     /// <summary>
-    /// The longest silence, in milliseconds, that is recorded for a screen without sound. Its frames are further apart
-    /// only if the room could not save for that long.
+    /// The longest silence, in milliseconds, that is recorded for a screen without sound. It keeps an outage, in which
+    /// the room could not save, from becoming a long silence in the replay.
     /// </summary>
     private const long MaxSilence = 10_000;
 
@@ -61,10 +62,11 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
         }
         catch (DbException)
         {
-            // Then the sound cannot be stored either.
+            // While the database is down the sound cannot be stored either, and Save reports that.
         }
     }
 
+    /// <summary>Saves what is still buffered. For a trial meeting, that rest is dropped.</summary>
     public Task SaveRest(Room room)
     {
         var (sound, screen) = room.Info.Trial ? (null, null) : (_sound, _screen);
@@ -72,7 +74,9 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
         return _saving = Save(_saving, room, sound?.Drain() ?? [], screen?.Drain() ?? []);
     }
 
-    /// <summary>A silent take for the time in which a film has played, so that the replay does not skip it.</summary>
+    /// <summary>
+    /// A silent take for the time in which an uploaded video or music has played, so that the replay does not skip it.
+    /// </summary>
     private Take[] FilmSinceSaved(Room room, DateTimeOffset now)
     {
         if (!room.Recording.IsRecording || !room.FilmShow.IsPlaying(now))
@@ -80,6 +84,7 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
             return [];
         }
 
+        // It covers the time since the last save if that was recent, and only since the film was last played or moved.
         var from = now - _savedAt < 2 * SaveEvery ? _savedAt : now;
         var (film, to) = (room.Proceedings.Film!, now.ToUnixTimeMilliseconds());
         return [Take.Silent(film.By, TakeSource.Film, Math.Clamp(film.At, from.ToUnixTimeMilliseconds(), to), to)];
@@ -115,7 +120,8 @@ internal sealed class SoundRecorder(IServiceProvider services, IJournal journal,
 
     private bool IsDiskFull() => services.GetService<IDiskReserve>()?.IsReached == true;
 
-    // A Party lesson can be recorded even in the weeks in which its branch evaluates its members.
+    // Meetings that vote and group meetings may not be recorded in the weeks in which their branch evaluates its
+    // members. Other kinds, such as a Party lesson, may.
     private async Task<bool> IsEvaluating(Room room) =>
         (room.TakesVotes || room.Info.Type == GatheringType.GroupMeeting)
         && await services.GetRequiredService<IRunningEvaluations>().IsEvaluating(room.Info.NodePath);

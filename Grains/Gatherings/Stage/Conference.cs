@@ -9,6 +9,7 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed partial class Conference(Room room)
 {
+    /// <summary>Sets the link, or removes it if the text is blank.</summary>
     public RoomAnswer DecideConference(SetConference set, UnitOfWork work)
     {
         if (room.Chairing.AuthorizeChair(set.Actor) is { } refusal)
@@ -25,6 +26,7 @@ public sealed partial class Conference(Room room)
         if (link is not null || room.Proceedings.ConferenceAt is not null)
         {
             work.Add(SqlWrite.Must($"update gathering set conference = {link} where id = {room.Id}"));
+            // The room's state holds not the link but when it was set, or null. That time rises with every new link.
             var at = Math.Max(work.At.ToUnixTimeMilliseconds(), (room.Proceedings.ConferenceAt ?? 0) + 1);
             room.SetProceedings(work, room.Proceedings with { ConferenceAt = link is null ? null : at });
             work.Audit(set.Actor.Member, StageActions.Conference, room.Id);
@@ -64,6 +66,9 @@ public sealed partial class Conference(Room room)
         };
     }
 
+    /// <summary>
+    /// When the gathering ends, removes the link and the roster's record of when members followed it.
+    /// </summary>
     public void ForgetConference(UnitOfWork work)
     {
         if (room.Proceedings.ConferenceAt is not null)

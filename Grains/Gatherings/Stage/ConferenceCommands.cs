@@ -11,7 +11,8 @@ public sealed record SetConference(Actor Actor, [property: Id(0)] string Text) :
 }
 
 /// <summary>
-/// The member is opening the conference. Their phone will drop Hub's page, and they still count as present.
+/// The member is following the link to the conference. Switching to the conference's app may disconnect this
+/// application's page, so they keep counting as present.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("follow-conference")]
 public sealed record FollowConference(Actor Actor) : RoomCommand(Actor)

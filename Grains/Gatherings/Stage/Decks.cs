@@ -8,6 +8,9 @@ namespace Grains.Gatherings;
 /// <param name="Pages">0 until the file has been opened.</param>
 /// <param name="Fault">The code of the refusal with which its file was rejected.</param>
 /// <param name="LeftOn">The page that was shown last.</param>
+/// <param name="Drawn">How many pages have been converted.</param>
+/// <param name="Shown">The furthest page that the room has seen, or 0.</param>
+/// <param name="At">When the upload began, or its conversion last made progress.</param>
 [method: ExplicitConstructor]
 public sealed record Deck(
     string Id,
@@ -69,6 +72,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     public Task<Slide?> Page(string deck, int page) =>
         database.First<Slide>($"select page, text, small, large from slide where deck = {deck} and page = {page}");
 
+    /// <summary>Returns the gathering's link to an external video conference, if it has one.</summary>
     public Task<string?> Conference(string gathering) =>
         database.First<string>($"select conference from gathering where id = {gathering}");
 
@@ -84,6 +88,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
             select {id}, {gathering}, {owner}, {name}, 0, 0, 0, {clock.Now()} where ({count}) < {StageLimits.MaxDecks}
             on conflict do nothing
             """;
+        // The second statement records the request, so that a retry of the upload is recognised.
         var isBegun = await database.WriteAsync(
             async (_, transaction) =>
                 await transaction.Execute(insert) == 1
@@ -134,7 +139,9 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
         return DeletePages(deck, remove);
     }
 
-    /// <summary>Their pictures go with the gathering's other media.</summary>
+    /// <summary>
+    /// The SQL that deletes a gathering's decks and its records of uploads. Pictures go with its media.
+    /// </summary>
     public static Sql[] Erase(string gathering)
     {
         Sql slides = $"delete from slide where deck in (select id from deck where gathering = {gathering})";

@@ -19,6 +19,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
             return Refuse(refusal);
         }
 
+        // Text-only mode is stored as null.
         var voice = Proceedings.Stored(set.Mode);
         if (voice == room.Proceedings.Voice)
         {
@@ -45,6 +46,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
         NamedPerson? lecturer = null;
         if (naming.Member is { } member)
         {
+            // In an open gathering the lecturer must be on its roster. Before that, the command brings the name.
             if ((room.IsOpen ? room.Attendance.Find(member)?.Name : naming.Name) is not { Length: > 0 } name)
             {
                 return Refuse(VoiceRefusals.Lecturer);
@@ -65,6 +67,7 @@ public sealed class Stage(Room room) : IMicrophoneHost
         };
     }
 
+    /// <summary>Shows a page or, without one, takes the deck off. <c>Shown</c> is the furthest page reached.</summary>
     public RoomAnswer DecideShow(ShowPage show, UnitOfWork work)
     {
         var (actorId, current) = (show.Actor.Member, room.Proceedings.Stage);
@@ -75,14 +78,15 @@ public sealed class Stage(Room room) : IMicrophoneHost
 
         // Somebody who has the floor for a question may not turn the lecturer's pages.
         var leads = Leads(show.Actor);
-        var sameDeck = current?.Deck == show.Page?.Deck ? current : null;
-        if (!leads && (show.Page is null ? current : sameDeck) is { } affected && affected.By != actorId)
+        var currentIfSameDeck = current?.Deck == show.Page?.Deck ? current : null;
+        var affected = show.Page is null ? current : currentIfSameDeck;
+        if (!leads && affected is not null && affected.By != actorId)
         {
             return Refuse(StageRefusals.NotYours);
         }
 
         // A newly shown deck replaces a shared screen or a video.
-        if (show.Page is not null && sameDeck is null)
+        if (show.Page is not null && currentIfSameDeck is null)
         {
             if (AuthorizeDisplace(show.Actor) is { } taken)
             {
@@ -96,14 +100,14 @@ public sealed class Stage(Room room) : IMicrophoneHost
         var next = show.Page is { } page
             ? page with
             {
-                Shown = Math.Max(page.Page, Math.Max(page.Shown, sameDeck?.Shown ?? 0)),
-                By = sameDeck?.By ?? actorId,
+                Shown = Math.Max(page.Page, Math.Max(page.Shown, currentIfSameDeck?.Shown ?? 0)),
+                By = currentIfSameDeck?.By ?? actorId,
             }
             : null;
         if (next != current)
         {
             room.SetProceedings(work, room.Proceedings with { Stage = next });
-            NoteShown(next, sameDeck, work);
+            NoteShown(next, currentIfSameDeck, work);
         }
 
         return Done with
@@ -160,9 +164,11 @@ public sealed class Stage(Room room) : IMicrophoneHost
         : room.Proceedings.Voice == VoiceMode.Free || IsOnStage(actor) ? null
         : VoiceRefusals.NotYourTurn;
 
+    // This is checked when a microphone or camera is opened, and not for one that is open already.
     Refusal? IMicrophoneHost.AuthorizeNew(Actor actor) =>
         IsTooFullForFreeTalk && !IsOnStage(actor) ? VoiceRefusals.TooFullForFreeTalk : null;
 
+    // In a gathering without votes, IsChair is true for every officer. Chairing.Chair is the one who really chairs.
     Precedence IMicrophoneHost.PrecedenceOf(Actor actor) =>
         LecturesOrHasFloor(actor.Member) ? Precedence.Stage
         : !room.Chairing.IsChair(actor) ? Precedence.Member

@@ -16,6 +16,7 @@ public interface IMicrophoneHost
     /// <summary>A refusal that prevents opening a microphone, but does not close one that is open.</summary>
     Refusal? AuthorizeNew(Actor actor) => null;
 
+    /// <summary>The person's rank when more people want a microphone than there are places.</summary>
     Precedence PrecedenceOf(Actor actor);
 }
 
@@ -23,6 +24,7 @@ public interface IMicrophoneHost
 /// The rules for opening and closing microphones in a gathering or a breakout group. None of this is stored: after a
 /// restart, the pages that had a microphone open resume it.
 /// </summary>
+/// <param name="fence">The number of the grain's activation, from which the microphones are numbered.</param>
 public sealed class Microphones(IMicrophoneHost host, IConversationHost people, long fence)
 {
     public MicrophonesState State { get; private set; } = new(fence);
@@ -38,11 +40,13 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
             return Refuse(people.IsVisibleTo(open.Actor) ? GatheringRefusals.NotInside : CommonRefusals.NotFound);
         }
 
+        // Tap is the request id that the page gave to the member's tap on the button.
         var refusal =
             !RequestId.IsValid(open.Tap) ? PostRefusals.ClientId
             : host.AuthorizeSpeaking(open.Actor) is { } silenced ? silenced
             : open.Resume ? State.ValidateResume(member, open.Tap)
             : host.AuthorizeNew(open.Actor);
+        // If all places are taken, TryMakeRoom closes a microphone that is silent or of lower precedence.
         if (refusal is not null || !State.TryMakeRoom(open.Actor, host.PrecedenceOf, work.At))
         {
             return Refuse(refusal ?? VoiceRefusals.AllInUse);
@@ -75,8 +79,9 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
     public void CloseInvalid(DateTimeOffset now)
     {
         State.RemoveInvalid(
-            held => host.AuthorizeSpeaking(held.Owner) is null,
-            held => now - held.HeardAt < VoiceLimits.MaxSilence && host.IsAt(held.Owner.Member, held.Node, held.Device)
+            mayBeHeard: held => host.AuthorizeSpeaking(held.Owner) is null,
+            isConnected: held =>
+                now - held.HeardAt < VoiceLimits.MaxSilence && host.IsAt(held.Owner.Member, held.Node, held.Device)
         );
         State.UpdateOnSite(host.IsOnSite);
     }

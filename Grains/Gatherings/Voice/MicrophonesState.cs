@@ -11,13 +11,16 @@ namespace Grains.Gatherings;
 /// </param>
 public sealed class MicrophonesState(long fence)
 {
+    /// <summary>
+    /// The numbers wrap at 16 bits. Each activation starts this far beyond where the last one started.
+    /// </summary>
     private const int NumbersPerFence = 4_099;
 
     private readonly List<HeldMicrophone> _open = [];
 
     /// <summary>
-    /// For each member who has had a microphone: the id of the tap with which it may be resumed, or null after a
-    /// deliberate close.
+    /// For each member who has had a microphone: the id that their page gave to the tap on the button, with which it
+    /// may be resumed, or null after a deliberate close.
     /// </summary>
     private readonly Dictionary<string, string?> _resumable = [];
 
@@ -29,6 +32,10 @@ public sealed class MicrophonesState(long fence)
     /// </summary>
     private HeldMicrophone? _screen;
     private long _lastNumber = fence * NumbersPerFence;
+
+    /// <summary>
+    /// Numbers each run (batch) of forwarded packets. A new activation starts above all earlier ones.
+    /// </summary>
     private long _lastRun = fence << 32;
 
     /// <summary>Null until the first one is opened.</summary>
@@ -66,7 +73,7 @@ public sealed class MicrophonesState(long fence)
 
     /// <summary>After a restart nothing is known about any member, so their page's claim is accepted.</summary>
     public Refusal? ValidateResume(string member, string tap) =>
-        _resumable.GetValueOrDefault(member, tap) == tap ? null
+        !_resumable.TryGetValue(member, out var knownTap) || knownTap == tap ? null
         : _yielded.Contains(member) ? VoiceRefusals.Yielded
         : VoiceRefusals.Closed;
 
@@ -84,7 +91,8 @@ public sealed class MicrophonesState(long fence)
             from held in _open
             let precedence = precedenceOf(held.Owner)
             let isSilent = now - held.SoundedAt >= VoiceLimits.YieldsAfter
-            where precedence < (isSilent ? Precedence.Stage : precedenceOf(speaker))
+            let mustYield = isSilent ? precedence < Precedence.Stage : precedence < precedenceOf(speaker)
+            where mustYield
             orderby isSilent descending, precedence, held.SoundedAt
             select held
         ).FirstOrDefault();
@@ -133,7 +141,11 @@ public sealed class MicrophonesState(long fence)
         }
 
         var shown = new Microphone(NextNumber(), open.Actor.Name, onSite) { Member = open.Actor.Member };
-        _open.Remove(own!);
+        if (own is not null)
+        {
+            _open.Remove(own);
+        }
+
         _open.Add(
             new HeldMicrophone(shown, open.Actor, node, open.Device, open.Tap) { HeardAt = now, SoundedAt = now }
         );
@@ -166,7 +178,8 @@ public sealed class MicrophonesState(long fence)
         }
     }
 
-    public void CloseWhere(Func<HeldMicrophone, bool> closes) => RemoveInvalid(held => !closes(held), static _ => true);
+    public void CloseWhere(Func<HeldMicrophone, bool> closes) =>
+        RemoveInvalid(mayBeHeard: held => !closes(held), isConnected: static _ => true);
 
     /// <summary>Closes those that may not be heard. Those that are not connected go too, but can be resumed.</summary>
     public void RemoveInvalid(Func<HeldMicrophone, bool> mayBeHeard, Func<HeldMicrophone, bool> isConnected)

@@ -20,7 +20,10 @@ public sealed class Changes
     /// <summary>Lets a decision return a refusal directly.</summary>
     public static implicit operator Changes(Refusal refusal) => new() { Refusal = refusal };
 
-    /// <summary>Returns empty changes, for something that was already created under another request id.</summary>
+    /// <summary>
+    /// Returns empty changes, for something that was already created under another request id. As its one side effect,
+    /// it marks the current HTTP request as a retry, which the response tells the client.
+    /// </summary>
     /// <param name="differs">Whether the existing object is known to differ from this request.</param>
     public static Changes MadeBefore(bool differs = false)
     {
@@ -129,6 +132,7 @@ public sealed class Changes
 
     public string Result => _result;
 
+    /// <summary>The SQL statements of all the writes, each with its values.</summary>
     public IEnumerable<RowWrite> Rows => _writes.SelectMany(static write => write.Rows());
 
     private List<(string Action, string Subject, string Detail)> AuditEntries =>
@@ -146,12 +150,14 @@ public sealed class Changes
             ],
         };
 
+    /// <summary>Queues an action to run after the commit, with the notices.</summary>
     public Changes AfterCommit(Action<IGrainFactory> notify)
     {
         _notices.Add(notify);
         return this;
     }
 
+    /// <summary>Sends all queued notices. The runner calls it once the commit has succeeded.</summary>
     public void Notify(IGrainFactory grains) => _notices.ForEach(notify => notify(grains));
 }
 

@@ -9,6 +9,7 @@ public readonly record struct CommandOutcome([property: Id(0)] Refusal? Refusal,
 /// <summary>
 /// Runs the commands that change data outside a live room. It checks whether the request is a retry, calls the
 /// feature's function that reads and decides, commits the returned <see cref="Changes"/>, and sends their notices.
+/// <see cref="SentContent"/> notes a retry for the HTTP response, which is a refusal if the content differs.
 /// Concurrency is optimistic: if a conflicting change was committed first, the command is decided again on the current
 /// data.
 /// </summary>
@@ -61,7 +62,8 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
                 now,
                 changes
             );
-            // Overtaken means that a conflicting change was committed first, so the loop decides again.
+            // Overtaken, the refusal for a Fenced commit, means that a conflicting change was committed first, so the
+            // loop decides again.
             if (refusal != CommonRefusals.Overtaken || attempt == MaxAttempts)
             {
                 // If the request was sent twice at once, this one may have been refused only because the other
@@ -78,7 +80,8 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
 
     /// <summary>
     /// Runs work that makes its own commits and is safe to repeat. The request id is optional. It is stored once all
-    /// the work has succeeded, and a later retry then skips the work.
+    /// the work has succeeded, and a later retry then skips the work. An id that was used for another subject counts as
+    /// no id.
     /// </summary>
     public async Task<Refusal?> Around(string member, string? request, string subject, Func<Task<Refusal?>> work)
     {
@@ -140,6 +143,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     // The notices are sent only if the commit is known to have succeeded.
     private async Task<Refusal?> Commit(string actor, CommandWrite? command, DateTimeOffset now, Changes changes)
     {
+        // If the command was let through by a decision that the level above made on paper, its record joins the commit.
         var outside = OutsideDecision.TakeRecord(actor, now);
         if (changes.Refusal is { } refusal)
         {

@@ -27,7 +27,7 @@ public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
 
     /// <summary>
     /// Like <see cref="Find"/>, and also records in <see cref="SentContent"/> whether the current request has the same
-    /// content.
+    /// content. If not, the HTTP response is a refusal.
     /// </summary>
     public async Task<CommandWrite?> FindAndCompare(string actor, string id)
     {
@@ -41,14 +41,16 @@ public sealed class CommandStore(HubDatabase database) : IFeature, IExpiring
     }
 
     /// <summary>
-    /// Calls a grain that records the command itself, passing it the request's content hash. The comparison with an
-    /// earlier request happens here, in the process that writes the HTTP response.
+    /// Calls a grain that records the command and recognises retries itself. The request's content hash travels in
+    /// Orleans' request context. The comparison with an earlier request happens here, in the process that writes the
+    /// HTTP response.
     /// </summary>
     public async Task<T> RunOnceInGrain<T>(string actor, string id, Func<Task<T>> call)
     {
         var before = await FindAndCompare(actor, id);
         var answer = await SentContent.PassOn(call);
-        // A request with the same id and other content may have been running at the same time.
+        // A request with the same id and other content may have been running at the same time. An equal fingerprint is
+        // this request's own record, which Compare would report as a retry.
         if (
             before is null
             && await Find(actor, id, CancellationToken.None) is { } stored

@@ -28,14 +28,21 @@ public sealed record CommandWrite(
             values ({Actor}, {Id}, {At}, {Subject}, {Result}, {Fingerprint})
             """;
 
-    /// <summary>Creates the row for the current request, with the fingerprint of its content.</summary>
+    /// <summary>
+    /// Creates the row for the current HTTP request, with a hash of its content that is keyed with the id.
+    /// </summary>
     public static CommandWrite Sent(string actor, string id, DateTimeOffset at, string subject, string result) =>
         new(actor, id, at, subject, result, SentContent.Fingerprint(id));
 
-    /// <summary>Returns a substitute request id for a command that has only the id of what it creates.</summary>
+    /// <summary>
+    /// Returns a substitute request id for a creation, from those ids of the new objects that are valid.
+    /// </summary>
     public static string Making(params string?[] ids) => $"make {string.Join(' ', ids.Where(RequestId.IsValid))}";
 
-    /// <summary>Returns the SQL that records such a command, for the transaction that creates the object.</summary>
+    /// <summary>
+    /// Returns the SQL that records a creation in its transaction. If the object is created again, as after a failed
+    /// upload, retries are compared with the newer request.
+    /// </summary>
     public static Sql Made(string actor, DateTimeOffset at, params string[] ids) =>
         $"""
             {Sent(actor, Making(ids), at, "make", "").Insert}
@@ -47,8 +54,8 @@ public sealed record CommandWrite(
         $"delete from command where actor = ({actor}) and id = {Making(id)}";
 
     /// <summary>
-    /// Returns the SQL that deletes the records of a gathering's slides and films. Their actor is the gathering, so
-    /// that they name no person.
+    /// Returns the SQL that deletes the records of the slides and films that were uploaded for a gathering. They are
+    /// stored with the gathering as their actor, so that they name no person.
     /// </summary>
     public static Sql ForgetMadeIn(string gathering) => $"delete from command where actor = {gathering}";
 }

@@ -22,8 +22,8 @@ public static class DutyTouch
         changes.May(Row(node, year, NodePriority));
 
     /// <summary>
-    /// Queues several organisations. More than a few get the lowest priority unless they are
-    /// <paramref name="awaited"/>, so that billing a whole province does not delay the effect of one signature.
+    /// Queues several organisations. More than a few get the lowest priority unless somebody is waiting for the result
+    /// (<paramref name="awaited"/>), so that billing a whole province does not delay the effect of one signature.
     /// </summary>
     public static Changes TouchDuties(
         this Changes changes,
@@ -34,13 +34,17 @@ public static class DutyTouch
             $"{Ids.New("")}, {it.Node}, {(long?)it.Year}, {(awaited || nodes.Count <= MaxNodesBeforeBulk ? NodePriority : BulkPriority)}"
         );
 
-    /// <summary>Returns the SQL that queues many organisations with the lowest priority.</summary>
+    /// <summary>
+    /// Returns the SQL that queues many organisations with the lowest priority. Each row's key is one new id followed
+    /// by the organisation's.
+    /// </summary>
     /// <param name="nodes">A query that selects the <c>id</c> of each.</param>
     public static Sql Rows(Sql nodes) =>
         $"insert into duty_touch (id, subject, turn) select {Ids.New("")} || id, id, {BulkPriority} from ({nodes}) touched";
 
-    public static Sql Row(string subject, long? year, int turn) =>
-        $"insert into duty_touch (id, subject, year, turn) values ({Ids.New("")}, {subject}, {year}, {turn})";
+    /// <summary>Returns the SQL that queues one gathering or organisation (a node: a branch or a group).</summary>
+    public static Sql Row(string subject, long? year, int priority) =>
+        $"insert into duty_touch (id, subject, year, turn) values ({Ids.New("")}, {subject}, {year}, {priority})";
 
     /// <summary>Returns the SQL that deletes the rows which have been processed.</summary>
     public static Sql Remove(Sql which) => $"delete from duty_touch where {which}";

@@ -15,10 +15,12 @@ public sealed record RelationWrites : WriteBatch
     public IReadOnlyList<RelationWrite> Writes { get; init; } = [];
     public IReadOnlyList<AuditWrite> Audit { get; init; } = [];
 
+    /// <summary>Rows that thousands of members write may wait a moment, to share a transaction with others.</summary>
     public override bool CanWait => Writes.Count > 0 && Writes.All(static write => write is FrequentWrite);
 
     public override void Write(RowWriter writer)
     {
+        // From here on the transactions of all processes take turns, so the changes are in the order of the commits.
         writer.Order();
         if (Command is not null)
         {
@@ -58,5 +60,6 @@ public abstract record RelationWrite
         }
     }
 
+    /// <summary>Runs after the commit, before anybody is answered. It must not wait for the database.</summary>
     public virtual void Committed(HubDatabase database) { }
 }

@@ -21,11 +21,12 @@ public enum Repeat
 /// </summary>
 public sealed class SentContent : IDisposable
 {
-    private const string GrainKey = "sent-content";
+    private const string RequestContextKey = "sent-content";
     private const int FingerprintBytes = 16;
 
     private static readonly AsyncLocal<SentContent?> Current = new();
 
+    /// <summary>Null if the hash is withheld or the scope has ended. Either way there is no fingerprint.</summary>
     private Lazy<byte[]>? _digest;
 
     private SentContent(Func<byte[]> content) => _digest = new(() => SHA256.HashData(content()));
@@ -60,8 +61,8 @@ public sealed class SentContent : IDisposable
     }
 
     /// <summary>
-    /// Records the result of a comparison made elsewhere, as by a room, whose log has the content itself. The first
-    /// result is kept.
+    /// Records the result of a comparison made elsewhere, such as by a meeting's grain, whose log has the content
+    /// itself. The first result is kept.
     /// </summary>
     public static void Note(Repeat? repeat) => Current.Value?.Repeat ??= repeat;
 
@@ -78,12 +79,13 @@ public sealed class SentContent : IDisposable
     }
 
     /// <summary>
-    /// Returns the request's fingerprint, or null outside a request. It is an HMAC keyed with the id, so that two
-    /// commands with the same content do not look alike.
+    /// Returns the request's fingerprint, or null outside a request. In a grain, the hash comes from
+    /// <see cref="PassOn"/>. It is an HMAC keyed with the id, so that two commands with the same content do not look
+    /// alike.
     /// </summary>
     public static string? Fingerprint(string id)
     {
-        if ((RequestContext.Get(GrainKey) as byte[] ?? Current.Value?._digest?.Value) is not { } digest)
+        if ((RequestContext.Get(RequestContextKey) as byte[] ?? Current.Value?._digest?.Value) is not { } digest)
         {
             return null;
         }
@@ -103,7 +105,7 @@ public sealed class SentContent : IDisposable
     {
         if (Current.Value?._digest is { } digest)
         {
-            RequestContext.Set(GrainKey, digest.Value);
+            RequestContext.Set(RequestContextKey, digest.Value);
         }
 
         return await call();

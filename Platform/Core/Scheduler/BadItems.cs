@@ -12,6 +12,8 @@ public sealed class BadItems(TimeProvider clock)
 {
     /// <summary>The value of <see cref="JobInfo.RetriesWithin"/> for a job that uses this class.</summary>
     public static readonly TimeSpan RetriedWithin = TimeSpan.FromMinutes(2);
+
+    /// <summary>How long a failed item is skipped. It is well within <see cref="RetriedWithin"/>.</summary>
     internal static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
 
     /// <summary>When this many fail, the cause is not in the items.</summary>
@@ -61,11 +63,13 @@ public sealed class BadItems(TimeProvider clock)
             if (items is [var item])
             {
                 _failedAt[item] = clock.Now();
+                // This only records the fault on the job's run.
                 await JobTurn.Try(() => Task.FromException(fault));
                 return items;
             }
         }
 
+        // A batch of several items has failed, so each half is tried by itself.
         var half = items.Length / 2;
         return [.. await Bisect(items[..half], work), .. await Bisect(items[half..], work)];
     }

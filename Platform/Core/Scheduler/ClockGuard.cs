@@ -40,8 +40,9 @@ public sealed partial class ClockGuard(
     private TimeSpan MaxGap => TimeSpan.FromHours(settings.Value.MaxGapHours);
 
     /// <summary>
-    /// Returns an SQL condition that keeps a row from expiring early. It is false if <paramref name="moment"/> was stamped by a clock that
-    /// was behind, and the true time was not yet before <paramref name="before"/>.
+    /// Returns an SQL condition that keeps a row from expiring early. The table <c>misdated_span</c> lists the hours
+    /// that a slow clock showed, each with the true time. A <paramref name="moment"/> in such an hour passes only if
+    /// that true time is before <paramref name="before"/>, and any other moment always passes.
     /// </summary>
     public static Sql IsTrulyBefore(Sql moment, DateTimeOffset before) =>
         $"not exists (select 1 from misdated_span span where {moment} between span.since and span.until and span.true_at >= {before})";
@@ -74,11 +75,13 @@ public sealed partial class ClockGuard(
                 async (connection, transaction) =>
                 {
                     await transaction.Execute($"update trusted_time set at = {now}");
+                    // Each kind of data that has never been cleaned up learns since when nothing was deleted.
                     foreach (var statement in DeletionGuard.StandingSince(trusted))
                     {
                         await transaction.Execute(statement);
                     }
 
+                    // The clock is confirmed, so a "true" time far ahead of it was itself wrong.
                     await transaction.Execute($"delete from misdated_span where true_at > {now + MaxGap}");
                     AuditWrite write = new(now, actorId, ClockActions.Confirm, "clock", $"{trusted:u}");
                     await AuditRows.AppendAsync(database, connection, transaction, [write], cancellation);
@@ -96,8 +99,8 @@ public sealed partial class ClockGuard(
     public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => Observe(cancellation);
 
     /// <summary>
-    /// Returns whether <paramref name="now"/> can be trusted, which it cannot after a jump. If so, it advances the trusted time, because a
-    /// command-line run must do that itself while Hub is off.
+    /// Returns false after a jump. Otherwise it advances a trusted time that is over <see cref="MaxCorrection"/> old,
+    /// because a command-line run must do that itself while Hub is off.
     /// </summary>
     internal async Task<bool> Trust(DateTimeOffset now)
     {
@@ -136,6 +139,7 @@ public sealed partial class ClockGuard(
 
         var isStillJump = IsJump(trusted, now);
         _hasWarned = isStillJump;
+        // Nothing is stored if the clock was just set, because that may yet be undone.
         if (isStillJump || trusted == now)
         {
             // Update only the value that was read, because somebody may have confirmed the clock meanwhile.

@@ -5,7 +5,8 @@ namespace Platform.Core;
 
 /// <summary>
 /// Runs one background job for <see cref="JobScheduler"/> and tracks its health. It starts one run (a
-/// <see cref="JobTurn"/>) at a time, at the job's interval, and backs off exponentially while the job throws.
+/// <see cref="JobTurn"/>) at a time, at the job's interval, and backs off exponentially while a job of normal priority
+/// throws.
 /// </summary>
 internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider clock, ILogger log)
 {
@@ -59,7 +60,10 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
 
     public string Log(Exception fault) => log.Fault(fault, $"The job {Job.Id}", LogLevel.Warning);
 
-    /// <summary>Logs a failed commit, unless the last run had the same fault, and returns the id of its log entry. Null logs a new fault.</summary>
+    /// <summary>
+    /// Logs a failed commit, unless the last run had the same fault, and returns the id of its log entry.
+    /// <paramref name="faultId"/> is the journal's own entry for it. Without one, a new fault is logged here.
+    /// </summary>
     public string LogCommit(string? faultId)
     {
         if (faultId is null)
@@ -88,22 +92,26 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
         CancellationToken stopping
     )
     {
+        // This makes the run ambient, so that JobTurn.Try records failures on it.
         turn.Enter();
         var state = JobState.Ok;
-        var hasReturned = await JobTurn.Try(async () =>
+        var didNotThrow = await JobTurn.Try(async () =>
         {
+            // The job is off if it belongs to an optional feature that is switched off.
             if (!parts.Runs(job) || !await job.IsEnabled())
             {
                 state = JobState.Off;
             }
             else if (Job.SendsOut && await hold.IsOn())
             {
+                // After a restore, nothing is sent out of Hub until an operator confirms that this is the real system.
                 state = JobState.Held;
             }
             else
             {
                 if (!_hasRecountedDeadlines)
                 {
+                    // This is done once, because holidays that move deadlines may have been entered since Hub last ran.
                     _hasRecountedDeadlines = await JobTurn.Try(job.RecountDeadlines) && !turn.HasFailed;
                 }
 
@@ -114,7 +122,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
         });
 
         // Back off only if the job itself threw. Backing off for a failed item would delay the other items.
-        _pause = hasReturned || Job.Priority != JobPriority.Normal ? (now, Job.Every) : (clock.Now(), GetBackOff());
+        _pause = didNotThrow || Job.Priority != JobPriority.Normal ? (now, Job.Every) : (clock.Now(), GetBackOff());
         return state;
     }
 

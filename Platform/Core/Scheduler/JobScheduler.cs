@@ -46,12 +46,16 @@ public sealed class JobScheduler : IDisposable
         ];
 
         // Repeated faults are counted per logger. Each job has its own, so that its fault does not hide the same fault
-        // in another job.
+        // in another job. A confidential job leaves no trace, because that could reveal that a confidential report
+        // exists.
         ILogger LogOf(JobInfo job) =>
             job.IsConfidential ? NullLogger.Instance : logs.CreateLogger($"Grains.Jobs.{job.Id}");
     }
 
-    /// <summary>Runs one round. The task completes when every job that is due has been started.</summary>
+    /// <summary>
+    /// Runs one round. The task completes when every job that is due has been started. <paramref name="parts"/> says
+    /// which optional features are switched on.
+    /// </summary>
     public async Task Next(IGrainFactory grains, PartStates parts)
     {
         var stopping = _stopping.Token;
@@ -101,7 +105,8 @@ public sealed class JobScheduler : IDisposable
             [
                 .. _runners.Where(static it => !it.Job.IsConfidential).Select(static it => it.Record),
             ];
-            // A change of these values is stored at once. They include the failure count until the alarm is raised, or a restart could lose it.
+            // These values only detect a change, which is stored at once. Until the alarm is raised they include the
+            // failure count, because a restart would otherwise lose it.
             var states = Array.ConvertAll(records, static it =>
                 (it.State, it.IsAlarming, it.IsAlarming ? 0L : it.Failures)
             );

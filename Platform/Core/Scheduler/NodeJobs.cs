@@ -2,6 +2,8 @@ namespace Platform.Core;
 
 /// <summary>
 /// Describes the background jobs that every process runs for itself. All other jobs run once for the whole cluster.
+/// Without <c>Every</c>, a job runs in each round of the scheduler. After <c>Patience</c> a run counts as stuck, and
+/// for <c>RetriesWithin</c> after a failure a clean run does not count as a recovery.
 /// </summary>
 public static class NodeJobs
 {
@@ -36,6 +38,8 @@ public static class NodeJobs
     {
         Every = TimeSpan.FromSeconds(10),
     };
+
+    /// <summary>Deletes the files that hold one-time codes for a first sign-in, once those have expired.</summary>
     public static readonly JobInfo CodeFiles = new(
         "code-files",
         "删除过期的登录码文件",
