@@ -4,8 +4,9 @@ namespace Grains.Members;
 
 /// <summary>
 /// The part of a member's ledger of study points that <see cref="MemberGrain"/> keeps in memory: the last sequence
-/// number (the head) and the entries of a few days. An award claims points under a rule for a source, such as a quiz. The ledger turns it into an entry, worth what the rule's caps still allow. That happens before the
-/// commit, so after a failed one the grain discards the ledger and reads the database again.
+/// number (the head) and the entries of a few days. An award claims points under a rule for a source, such as a quiz.
+/// The ledger turns it into an entry, worth what the rule's caps still allow. That happens before the commit, so after
+/// a failed one the grain discards the ledger and reads the database again.
 /// </summary>
 internal sealed class Ledger(
     string member,
@@ -33,7 +34,7 @@ internal sealed class Ledger(
     /// <summary>Returns the existing entries that have the award's rule and source, including reversals.</summary>
     public async Task<IReadOnlyList<LedgerEntry>> FindDuplicates(Award award)
     {
-        // The source of a daily award contains its date, as in "2026-05-01/2" for that day's second quiz point.
+        // The source of a daily award contains its date, as in "2026-05-01/2" for a quiz point.
         var isCacheEnough =
             !award.Reverses
             && _today is { } today

@@ -99,7 +99,7 @@ public sealed class VirtualService(
         IReadOnlyList<(string Member, DateTimeOffset At)> roster,
         long rules,
         long pledge,
-        int maxMemberships
+        int max
     )
     {
         var changes = new Changes()
@@ -121,7 +121,7 @@ public sealed class VirtualService(
             );
         foreach (var (member, at) in roster)
         {
-            changes.Join(row.Node, row.Kind, member, at, maxMemberships).Sign(row, member, SignedText.Rules, rules, at);
+            changes.Join(row.Node, row.Kind, member, at, max).Sign(row, member, SignedText.Rules, rules, at);
         }
 
         return changes

@@ -53,6 +53,7 @@ public sealed class ActivityHub(
 
     public Task<IHubAnswer> WatchRoster(string? gathering, bool on) => rooms.WatchRoster(Caller, gathering, on);
 
+    /// <summary>Returns the room of the caller's discussion group, while the meeting is split into groups.</summary>
     public Task<IHubAnswer> FindGroup(string? gathering) => rooms.FindGroup(Caller, gathering);
 
     // Messages and questions
@@ -136,6 +137,7 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> Extend(string? gathering, int minutes) =>
         rooms.Send(Caller, gathering, actor => new Extend(actor, minutes));
 
+    /// <summary>Puts a decision of the meeting on record.</summary>
     public Task<IHubAnswer> Decide(string? gathering, string? clientId, string? text) =>
         rooms.SendOnce(Caller, gathering, clientId, (actor, id) => new Decide(actor, id, Shape.Short(text)));
 
@@ -219,6 +221,9 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> PauseFloor(string? gathering, bool on) =>
         rooms.Send(Caller, gathering, actor => new PauseFloor(actor, on));
 
+    /// <summary>
+    /// Sets whether those who have spoken least go first, and the time for each speaker (0: no limit).
+    /// </summary>
     public Task<IHubAnswer> FloorRules(string? gathering, bool fair, int seconds) =>
         rooms.Send(Caller, gathering, actor => new SetFloorRules(actor, fair, seconds));
 
@@ -241,6 +246,7 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> PublishRound(string? gathering, int round) =>
         rooms.Send(Caller, gathering, actor => new AdvanceRound(actor, round, RoundStage.Published));
 
+    /// <summary>Returns the round's leading results.</summary>
     public Task<IHubAnswer> ReadRound(string? gathering, int round) => rounds.Read(Caller, gathering, round);
 
     public Task<IHubAnswer> FindOpinion(string? gathering, string? opinion) =>
@@ -250,6 +256,9 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> LookAtRound(string? gathering, int round, string? typed) =>
         rounds.Send(Caller, gathering, actor => new ViewRound(actor, round, Shape.Short(typed)));
 
+    /// <summary>
+    /// <paramref name="key"/> is a random key of the device. It identifies retries and proves authorship.
+    /// </summary>
     public Task<IHubAnswer> GiveOpinion(string? gathering, int round, string? key, string? text, bool named) =>
         rounds.Send(Caller, gathering, actor => new GiveOpinion(
             actor,
@@ -259,13 +268,16 @@ public sealed class ActivityHub(
             named
         ));
 
+    /// <summary>Supports an existing opinion instead of writing one.</summary>
     public Task<IHubAnswer> JoinOpinion(string? gathering, int round, string? opinion) =>
         rounds.Send(Caller, gathering, actor => new JoinOpinion(actor, round, Shape.Short(opinion)));
 
     public Task<IHubAnswer> WithdrawOpinion(string? gathering, int round, string? opinion) =>
         rounds.Send(Caller, gathering, actor => new WithdrawOpinion(actor, round, Shape.Short(opinion)));
 
-    /// <summary>Gives the caller the next opinion to judge.</summary>
+    /// <summary>
+    /// Gives the caller the next opinion to judge, with <paramref name="more"/> even when a pause is due.
+    /// </summary>
     public Task<IHubAnswer> DealOpinion(string? gathering, int round, bool more) =>
         rounds.Send(Caller, gathering, actor => new DealOpinion(actor, round, more));
 
@@ -287,6 +299,9 @@ public sealed class ActivityHub(
         return Completed(new Done());
     }
 
+    /// <summary>
+    /// Opens or, after a lost connection, resumes a microphone. Its number is the answer's <c>seq</c>.
+    /// </summary>
     public Task<IHubAnswer> OpenMicrophone(string? gathering, string? clientId, bool resume) =>
         voice.OpenMicrophone(Caller, gathering, clientId, resume);
 
@@ -309,7 +324,10 @@ public sealed class ActivityHub(
         return Completed(new Done());
     }
 
-    /// <summary>Reports that a page has shown the gathering's notifications up to the Unix milliseconds <paramref name="until"/>.</summary>
+    /// <summary>
+    /// Reports that a page has shown the summonses to the gathering up to the Unix milliseconds
+    /// <paramref name="until"/>.
+    /// </summary>
     public Task<IHubAnswer> Shown(string? gathering, long until) => pages.MarkSummonsShown(Caller, gathering, until);
 
     /// <summary>Reports that a study item is being viewed or, with <paramref name="heard"/>, that its sound or video is playing.</summary>

@@ -3,17 +3,20 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// Settings of the live path. Limits that a client must hold to are constants beside the code that enforces them.
+/// Settings of the web nodes' live connections and rooms. Limits that a client must hold to are constants beside the
+/// code that enforces them.
 /// </summary>
 [Section("Live", Applies.AtOnce)]
 public sealed class LiveOptions : ISocketOptions
 {
     /// <summary>
-    /// Name of this web node among the gateways; unique in a cluster. Default: a fresh one each start.
+    /// Name of this web node among the web nodes (gateways); unique in a cluster. Default: a fresh one each start.
     /// </summary>
     public string Node { get; internal set; } = $"w-{Guid.NewGuid():N}";
 
-    /// <summary>There may be other nodes to go to, so clients are given the means to notice soon that this one is silent.</summary>
+    /// <summary>
+    /// Whether there may be other nodes. Clients then get regular pings, to notice soon if this one dies.
+    /// </summary>
     public bool IsInCluster { get; internal set; }
 
     /// <summary>
@@ -30,7 +33,7 @@ public sealed class LiveOptions : ISocketOptions
     public TimeSpan SessionCheck { get; set; } = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// Handshakes of the live socket that this node takes on a second, for each core. Default 500; 0 lifts it. Danger:
+    /// Handshakes of the live socket that this node accepts per second and core. Default 500; 0 lifts it. Danger:
     /// without it, everyone who returns after a restart is let in at once and all wait together.
     /// </summary>
     [Between(0, 1_000_000)]
@@ -43,9 +46,9 @@ public sealed class LiveOptions : ISocketOptions
     public int ConnectionsPerAddress { get; set; } = 10_000;
 
     /// <summary>
-    /// People inside a room up to whom every message is shown live. Default 2,000; 0 lifts the cap. In a larger room at
-    /// most <see cref="ShownASecond"/> messages are; the others are read by page, and every other kind of entry is shown.
-    /// Danger: lifted, a room of ten thousand gets as many messages a second as its rate allows, and so does every phone.
+    /// The size of the largest room in which every message is shown live. Default 2,000; 0 lifts the cap. A larger room
+    /// shows <see cref="ShownASecond"/> messages a second, and all other entries. The rest are read by page. Danger:
+    /// lifted, a room of ten thousand gets as many messages a second as its rate allows, and so does every phone.
     /// </summary>
     public int WholeRoomMost { get; set; } = 2_000;
 
@@ -64,8 +67,8 @@ public sealed class LiveOptions : ISocketOptions
     public int UplinkMegabits { get; set; } = 200;
 
     /// <summary>
-    /// Whether new connections share system calls through io_uring, where Linux allows it. Default true. Switch it off where
-    /// a security policy ends a process for asking.
+    /// Whether new connections share system calls through io_uring, where Linux allows it. Default true. Switch it off
+    /// where a security policy kills a process that calls io_uring.
     /// </summary>
     public bool IoUring { get; set; } = true;
 
@@ -75,9 +78,7 @@ public sealed class LiveOptions : ISocketOptions
     /// </summary>
     public bool Compression { get; set; } = true;
 
-    /// <summary>
-    /// How long a stopping node waits for those whom it sends away to go by themselves. Default 2 s; at most 10.
-    /// </summary>
+    /// <summary>How long a stopping node waits for its clients to disconnect. Default 2 s; at most 10.</summary>
     [Between(0, 10)]
     public TimeSpan DrainWait { get; set; } = TimeSpan.FromSeconds(2);
 }

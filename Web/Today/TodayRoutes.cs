@@ -22,6 +22,8 @@ public sealed class TodayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
+        // A lazy route is compiled at its first request. Shows declares the kinds of personal data in the answer. The
+        // routes are open to an account that was reset and is not yet confirmed, from which private texts are withheld.
         api.MapLazyGet("/today", Page).Shows(Shown.Speech | Shown.Published | Shown.Office);
         api.MapLazyGet("/today/cards", Cards).Shows(Shown.Office | Shown.Drafts).GuardsPrivateTexts();
     }
@@ -37,16 +39,17 @@ public sealed class TodayRoutes : IRoutes
     )
     {
         var isStudyOn = await parts.IsOn(OptionalPart.Study);
+        // Together sends the queries that start inside it to the database in one round trip.
         return Answers.Found(
             await Reads.Together(async () =>
             {
-                var now = gatherings.Read(acting, cancellation);
+                var readingGatherings = gatherings.Read(acting, cancellation);
                 var week = isStudyOn
                     ? study.Week(acting, null, cancellation)
                     : Task.FromResult(StudyWeek.None(parts.Today));
                 var ownChats = chats.Read(acting.Actor.Member, cancellation);
                 var ownCensuses = censuses.Own(acting.Actor.Member, cancellation);
-                return await now is { } found
+                return await readingGatherings is { } found
                     ? new TodayView(found, await week, await ownChats, await ownCensuses)
                     : null;
             })

@@ -9,9 +9,7 @@ namespace Grains.Gatherings;
 /// </param>
 public sealed class FeedsState(long fence)
 {
-    /// <summary>
-    /// Feed numbers wrap at 16 bits. Each activation starts this far beyond where the last one started.
-    /// </summary>
+    /// <summary>Numbers wrap at 16 bits. Each activation starts this far beyond the last one's start.</summary>
     private const int NumbersPerFence = 4_099;
 
     private readonly List<PacedFeed> _open = [];

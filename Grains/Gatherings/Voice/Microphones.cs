@@ -46,7 +46,7 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
             : host.AuthorizeSpeaking(open.Actor) is { } silenced ? silenced
             : open.Resume ? State.ValidateResume(member, open.Tap)
             : host.AuthorizeNew(open.Actor);
-        // If all places are taken, TryMakeRoom closes a microphone that is silent or of lower precedence.
+        // If all places are taken, this closes a microphone that is silent or of lower precedence.
         if (refusal is not null || !State.TryMakeRoom(open.Actor, host.PrecedenceOf, work.At))
         {
             return Refuse(refusal ?? VoiceRefusals.AllInUse);

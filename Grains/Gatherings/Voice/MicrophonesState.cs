@@ -11,9 +11,7 @@ namespace Grains.Gatherings;
 /// </param>
 public sealed class MicrophonesState(long fence)
 {
-    /// <summary>
-    /// The numbers wrap at 16 bits. Each activation starts this far beyond where the last one started.
-    /// </summary>
+    /// <summary>Numbers wrap at 16 bits. Each activation starts this far beyond the last one's start.</summary>
     private const int NumbersPerFence = 4_099;
 
     private readonly List<HeldMicrophone> _open = [];
@@ -33,9 +31,7 @@ public sealed class MicrophonesState(long fence)
     private HeldMicrophone? _screen;
     private long _lastNumber = fence * NumbersPerFence;
 
-    /// <summary>
-    /// Numbers each run (batch) of forwarded packets. A new activation starts above all earlier ones.
-    /// </summary>
+    /// <summary>Numbers each run (batch) of forwarded packets, above those of earlier activations.</summary>
     private long _lastRun = fence << 32;
 
     /// <summary>Null until the first one is opened.</summary>

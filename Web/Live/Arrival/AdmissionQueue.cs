@@ -5,8 +5,8 @@ using Platform.Sockets;
 namespace Web.Live;
 
 /// <summary>
-/// The priority lanes of the <see cref="AdmissionQueue"/>, highest first. A client may wait at several steps: the TLS handshake, the loaded
-/// page and the joining of a room. Clients that are further along go first, so that what was begun gets finished.
+/// The priority lanes of the <see cref="AdmissionQueue"/>, highest first. A new client goes through New, perhaps
+/// Anteroom, then Page, Socket and Seat. Later steps go before Page and New, so that what was begun gets finished.
 /// </summary>
 public enum Lane
 {
@@ -46,12 +46,14 @@ public enum Lane
 public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int cores, Func<Task> afterOtherWork)
 {
     /// <summary>
-    /// The usual batch size per core. The clients of a batch share reads and commits, but a larger batch would delay the meeting's chair.
+    /// The usual number of clients admitted (passes) per batch and core. The clients of a batch share reads and
+    /// commits, but a larger batch would delay the meeting's chair.
     /// </summary>
     public const int PassesPerCore = 24;
 
     /// <summary>
-    /// However busy the node is, each core admits one client this often on average. Serving an admitted client takes less than half of it.
+    /// However busy the node is, each core admits one client this often on average. That is over twice the time that a
+    /// client costs.
     /// </summary>
     public static readonly TimeSpan MaxPassInterval = TimeSpan.FromMilliseconds(10);
 
@@ -211,8 +213,9 @@ public sealed class AdmissionQueue(LiveOptions options, TimeProvider time, int c
     private bool HasOverdueHandshake() =>
         _lanes[(int)Lane.New].TryPeek(out var oldest) && time.GetElapsedTime(oldest.CameAt) >= Overdue;
 
-    // A token bucket limits the rate of pages; a rate of 0 means no limit. Pages are held back here, because a page opens its
-    // WebSocket a round trip later, and SocketAdmission could then only refuse it.
+    // The pages admitted a second are limited by a count of spent tokens that drains with time; a rate of 0 means no
+    // limit. Pages are held back here, because a page opens its WebSocket a round trip later, and SocketAdmission could
+    // then only refuse it.
     private bool TrySpendPageToken()
     {
         var (now, rate) = (time.GetTimestamp(), ShareOfSockets * options.HandshakesPerCore * cores);

@@ -24,7 +24,10 @@ public sealed class ArrivalService(
     TimeProvider time
 )
 {
-    /// <summary>Returns the study points that the client has missed, and the member's open gatherings.</summary>
+    /// <summary>
+    /// Returns the study points that the client has missed, and the member's open gatherings. It also says whether no
+    /// news was sent lately (calm), and whether the node sends a regular sign of life (pulse).
+    /// </summary>
     public async Task<IHubAnswer> Greet(LiveConnection caller, HelloRequest? request)
     {
         var actor = await actors.Get(caller);
@@ -39,7 +42,7 @@ public sealed class ArrivalService(
     /// <summary>Waits in the admission queue, which paces a crowd of arrivals, and then greets, joins and starts the sound as requested.</summary>
     public Task<IHubAnswer> Arrive(LiveConnection caller, string? gathering, ArriveRequest? request) =>
         Shape.Id(gathering) && RequestShape.IsSoundForm(request?.Listen)
-            ? caller.RunJoinOrLeave(() => WaitAndEnter(caller, gathering, request))
+            ? caller.RunJoinOrLeave(() => QueueAndTakeSeat(caller, gathering, request))
             : Task.FromResult<IHubAnswer>(new Joined { Refusal = CommonRefusals.Invalid });
 
     /// <summary>Joins a room. A client that reconnects passes the epoch (version of the room's log) and its last sequence number.</summary>
@@ -50,12 +53,12 @@ public sealed class ArrivalService(
         string? epoch,
         long? lastSeq,
         bool watching
-    ) => caller.RunJoinOrLeave(() => Enter(caller, gathering, epoch, lastSeq, watching));
+    ) => caller.RunJoinOrLeave(() => TakeSeat(caller, gathering, epoch, lastSeq, watching));
 
     public Task<IHubAnswer> Leave(LiveConnection caller, string? gathering) =>
-        caller.RunJoinOrLeave(() => Exit(caller, gathering));
+        caller.RunJoinOrLeave(() => GiveUpSeat(caller, gathering));
 
-    private async Task<IHubAnswer> WaitAndEnter(LiveConnection caller, string gathering, ArriveRequest? request)
+    private async Task<IHubAnswer> QueueAndTakeSeat(LiveConnection caller, string gathering, ArriveRequest? request)
     {
         if (!caller.Gone)
         {
@@ -69,7 +72,7 @@ public sealed class ArrivalService(
 
         // The greeting comes first, so that its failure leaves no seat of which the client knows nothing.
         var welcome = request?.Hello is null ? null : await Greet(caller, request.Hello);
-        var answer = await Enter(caller, gathering, epoch: null, lastSeq: null, watching: false);
+        var answer = await TakeSeat(caller, gathering, epoch: null, lastSeq: null, watching: false);
         if (answer is not Joined { Refusal: null } joined || caller.Gone)
         {
             return answer;
@@ -77,14 +80,12 @@ public sealed class ArrivalService(
 
         pace.RecordArrival();
         var hasVoice = joined.Snapshot?.State.Proceedings.Voice is not null;
-        return joined with
-        {
-            Welcome = (Welcome?)welcome,
-            IsListening = hasVoice && request?.Listen is { } form && voice.Listen(caller, gathering, form) is null,
-        };
+        // Listen starts the sound, and returns a refusal or null.
+        var isListening = hasVoice && request?.Listen is { } form && voice.Listen(caller, gathering, form) is null;
+        return joined with { Welcome = (Welcome?)welcome, IsListening = isListening };
     }
 
-    private async Task<IHubAnswer> Enter(
+    private async Task<IHubAnswer> TakeSeat(
         LiveConnection caller,
         string? gathering,
         string? epoch,
@@ -143,7 +144,7 @@ public sealed class ArrivalService(
         return new Joined { Refusal = CommonRefusals.Busy };
     }
 
-    private async Task<IHubAnswer> Exit(LiveConnection caller, string? gathering)
+    private async Task<IHubAnswer> GiveUpSeat(LiveConnection caller, string? gathering)
     {
         if (HasDisconnected(caller))
         {
@@ -157,6 +158,8 @@ public sealed class ArrivalService(
 
         if (caller.Seats.Take(gathering) is not { } seat)
         {
+            // The member may have left while offline, and an earlier connection of this session may still count as
+            // inside.
             return new Done(await departures.LeaveAsync(caller, gathering));
         }
 

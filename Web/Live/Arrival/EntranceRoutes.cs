@@ -21,7 +21,8 @@ public sealed class EntranceRoutes : IRoutes
     public static readonly TimeSpan MaxHeld = TimeSpan.FromSeconds(20);
 
     // There is no rate limit by address, because a whole office may open the link from one address, and each person
-    // without a session must be led to the sign-in.
+    // without a session must be led to the sign-in. The route is compiled at its first request (lazy), and Shows
+    // declares the personal data in its answer: offices held.
     public void Map(IEndpointRouteBuilder api) =>
         api.MapLazyGet("/gatherings/{id}/entrance", Wait).Shows(Shown.Office).DisableRateLimiting();
 
@@ -46,7 +47,8 @@ public sealed class EntranceRoutes : IRoutes
             return CommonRefusals.NotSignedIn;
         }
 
-        var turn = line.WaitForTurn(actor, id, Lane.Page, HandshakeWait.Take(context));
+        var waitedForTlsHandshake = HandshakeWait.Take(context);
+        var turn = line.WaitForTurn(actor, id, Lane.Page, waitedForTlsHandshake);
         await turn.WaitAsync(MaxHeld, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!turn.IsCompleted)
         {

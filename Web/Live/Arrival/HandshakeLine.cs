@@ -34,6 +34,7 @@ public static class HandshakeLine
         AdmissionQueue admission
     )
     {
+        // The ClientHello decides the lane (priority). There is none if the client leaves or stays silent.
         if (await FirstBytes.PeekAsync(connection, listen, ClientHello.LaneOf) is not { } lane)
         {
             return false;
@@ -46,15 +47,19 @@ public static class HandshakeLine
     }
 }
 
-/// <summary>How long a connection waited for its handshake, and then in the <see cref="WaitingPage"/>.</summary>
+/// <summary>
+/// How long a connection has waited: first for its handshake and then, if that was overdue, on the
+/// <see cref="WaitingPage"/>, a small page that reloads itself until the browser may load the real one.
+/// </summary>
 public sealed class HandshakeWait(TimeSpan length, CancellationToken closed)
 {
     private long _ticks = length.Ticks;
 
+    /// <summary>Whether the wait for the handshake alone was overdue.</summary>
     public bool WasOverdue { get; } = length >= AdmissionQueue.Overdue;
     public CancellationToken Closed => closed;
 
-    /// <summary>Completes when its turn on the waiting page has come. Null until it is queued there.</summary>
+    /// <summary>Set by the waiting page when it queues the connection. Completes when its turn has come.</summary>
     public Task? Turn { get; set; }
 
     public void Add(TimeSpan more) => Interlocked.Add(ref _ticks, more.Ticks);

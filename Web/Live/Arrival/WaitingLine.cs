@@ -4,11 +4,14 @@ namespace Web.Live;
 
 /// <summary>
 /// Queues members who are entering a gathering, through the <see cref="AdmissionQueue"/>. Each member has one place on
-/// this web node, which survives a reload or a lost connection, and waits only once per gathering. Its officers, chair
-/// and lecturer do not wait.
+/// this web node, which survives a reload or a lost connection, and does not wait again for the gathering that they
+/// entered last. Its officers, chair and lecturer do not wait.
 /// </summary>
 public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays, EntranceWaits waits, TimeProvider time)
 {
+    /// <summary>
+    /// Each member's latest place. It is never removed, and while it waits it serves for any gathering.
+    /// </summary>
     private readonly Dictionary<string, Place> _places = new(StringComparer.Ordinal);
 
     /// <summary>Completes when the member may go on.</summary>
@@ -42,6 +45,7 @@ public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays,
     }
 
     private static bool Leads(Actor actor, RelayRoom room) =>
+        // No refusal to read the roster means that the actor is one of the gathering's officers.
         room.AuthorizeRoster(actor) is null
         || room.Proceedings?.Chair?.Member == actor.Member
         || room.Proceedings?.Lecturer?.Member == actor.Member;

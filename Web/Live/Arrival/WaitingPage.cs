@@ -4,9 +4,10 @@ using Web.Hosting;
 namespace Web.Live;
 
 /// <summary>
-/// Middleware that holds back browsers whose TLS handshake was admitted early because it was
-/// <see cref="AdmissionQueue.Overdue"/>. They get a small page that reloads itself, and the room's real page once their
-/// turn has come. Sending the app to all of them at once would leave no time to let people into the room.
+/// Middleware that holds back browsers while a crowd arrives. TLS handshakes queue under load, and one that is
+/// <see cref="AdmissionQueue.Overdue"/> is let through before the browser gives up. That browser gets a small page that
+/// reloads itself, and the room's real page once its turn has come. Sending the app to all of them at once would leave
+/// no time to let people into the room.
 /// </summary>
 public sealed class WaitingPage(AdmissionQueue admission, ClientFiles files, TimeProvider time) : IMiddleware
 {
@@ -21,6 +22,7 @@ public sealed class WaitingPage(AdmissionQueue admission, ClientFiles files, Tim
 
     private async Task WaitAsync(HttpContext context, HandshakeWait wait, RequestDelegate next)
     {
+        // The wait belongs to the connection, so a reload finds the turn that the first request queued.
         if (wait.Turn is null)
         {
             wait.Turn = QueueAsync(wait);
@@ -48,6 +50,7 @@ public sealed class WaitingPage(AdmissionQueue admission, ClientFiles files, Tim
     {
         var came = time.GetTimestamp();
         await admission.PassAsync(Lane.Anteroom, wait.Closed);
+        // The total wait is recorded later, so that it does not make the member late.
         wait.Add(time.GetElapsedTime(came));
     }
 }

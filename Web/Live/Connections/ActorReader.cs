@@ -18,7 +18,9 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
 
     public bool IsEmpty => _cache.IsEmpty;
 
-    /// <summary>Returns the connection's actor, reloaded if it is too old.</summary>
+    /// <summary>
+    /// Returns the connection's actor, reloaded if it is too old, or the last one if the member is gone.
+    /// </summary>
     public async ValueTask<Actor> Get(LiveConnection connection)
     {
         if (await Find(connection.Member) is { } actor)
@@ -38,7 +40,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
             && now - held.At < (long)options.ActorTrust.TotalMilliseconds
             // An unconfirmed member is always reloaded, because they try again as soon as they have been confirmed.
             && await held.Actor is var known and not { AwaitsConfirmation: true }
-            && known?.Offices.Any(o => o.Until <= time.GetUtcNow()) != true
+            && !HasExpiredOffice(known)
         )
         {
             return known;
@@ -62,6 +64,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
         }
     }
 
+    /// <summary>Reads the member's actor from the database, past the cache.</summary>
     public Task<Actor?> Now(string member, CancellationToken cancellation) => _reads.OfAsync(member, cancellation);
 
     /// <summary>Reloads the member's actor although it has not expired, because it is known to have changed.</summary>
@@ -88,6 +91,8 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
             }
         }
     }
+
+    private bool HasExpiredOffice(Actor? actor) => actor?.Offices.Any(o => o.Until <= time.GetUtcNow()) == true;
 
     private sealed record Held(long At, Task<Actor?> Actor);
 }

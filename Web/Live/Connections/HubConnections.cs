@@ -32,7 +32,10 @@ public sealed partial class HubConnections(
     /// <summary>The time for a <c>bye</c> event to reach the client before its connection is aborted.</summary>
     public const long ByeMilliseconds = 500;
 
-    /// <summary>Twice the maximum age of loaded data that a page keeps when <see cref="IsCalm"/> is true.</summary>
+    /// <summary>
+    /// A page loads its data and then connects. It need not load again if the data is at most half this old and no news
+    /// was sent for this long (<see cref="IsCalm"/>).
+    /// </summary>
     public const long CalmMilliseconds = 10_000;
 
     private readonly ConcurrentDictionary<string, LiveConnection> _all = new(StringComparer.Ordinal);
@@ -107,8 +110,8 @@ public sealed partial class HubConnections(
         Interlocked.Increment(ref _arriving);
         try
         {
-            // SignalR's handshake may come long after the socket's, and the session may have ended in between. An ended
-            // API token is found by the next periodic check.
+            // SignalR's handshake may come long after the socket's, and the session may have ended in between. A caller
+            // with scopes has an API token instead, whose end is found by the next periodic check.
             if (
                 (caller.Scopes is not null || await sessions.FindAsync(session, CancellationToken.None) is not null)
                 && await actors.Find(member) is { } actor
@@ -119,8 +122,8 @@ public sealed partial class HubConnections(
                     Scopes = caller.Scopes,
                     IsWebSocket = connection.Features.Get<SocketConnection>() is not null,
                 };
-                connection.Protocol = new WatchedProtocol(connection.Protocol, live, spent =>
-                    CloseWithBye(spent, ByeCode.TooManyErrors)
+                connection.Protocol = new WatchedProtocol(connection.Protocol, live, overErrorBudget =>
+                    CloseWithBye(overErrorBudget, ByeCode.TooManyErrors)
                 );
                 caller.Connection = live;
                 Add(live);
@@ -168,8 +171,8 @@ public sealed partial class HubConnections(
 
             isFirstDevice = !live.IsProgram && ofMember.TrueForAll(static c => c.IsProgram);
             ofMember.Add(live);
-            // Programs (API tokens) are counted apart, so that none pushes its owner's phone out. CutAt is 0 unless it is closing.
-            var openOfSameKind = ofMember.Where(c => c.AbortAt == 0 && c.IsProgram == live.IsProgram);
+            // Programs (API tokens) are counted apart, so that none pushes its owner's phone out.
+            var openOfSameKind = ofMember.Where(c => !c.IsClosing && c.IsProgram == live.IsProgram);
             oldest = openOfSameKind.Count() > MaxConnections ? openOfSameKind.First() : null;
         }
 
@@ -256,7 +259,7 @@ public sealed partial class HubConnections(
     private void CloseStuck(long now)
     {
         _nextStuckScanAt = now + StuckMilliseconds;
-        foreach (var live in Each.Where(static live => live.AbortAt == 0))
+        foreach (var live in Each.Where(static live => !live.IsClosing))
         {
             if (StuckMilliseconds - live.BusyFor(now) is > 0 and var left)
             {

@@ -11,8 +11,8 @@ namespace Web.Live;
 public sealed class LiveConnection
 {
     /// <summary>
-    /// The most personal events that may be queued. Further ones are dropped, and the client recovers them at its next
-    /// Hello.
+    /// The most personal events that may be queued. Further ones are dropped, and the client recovers them when it next
+    /// connects and calls <c>Hello</c>.
     /// </summary>
     public const int MaxWaiting = 32;
 
@@ -31,7 +31,7 @@ public sealed class LiveConnection
     // The start time of the write in progress plus one, or 0 if there is none. Flag and time are one value, so that no
     // thread sees a write without its start time.
     private long _busySincePlusOne;
-    private long _cutAt;
+    private long _abortAt;
     private Task _lastJoinOrLeave = Task.CompletedTask;
 
     public LiveConnection(Outlet outlet, string session, Actor actor, TimeProvider time)
@@ -45,7 +45,9 @@ public sealed class LiveConnection
     public string Member => Actor.Member;
     public string Session { get; }
 
-    /// <summary>Until this time, the session is looked up in the database only if it is listed as ended.</summary>
+    /// <summary>
+    /// Until this time, the session is checked again only if the database lists it as recently ended.
+    /// </summary>
     public DateTimeOffset SessionGoodUntil { get; set; }
 
     /// <summary>
@@ -69,7 +71,9 @@ public sealed class LiveConnection
     public SeatMap Seats { get; } = new();
 
     /// <summary>When the connection will be aborted, in monotonic milliseconds, or 0 if that is not planned.</summary>
-    public long AbortAt => Volatile.Read(ref _cutAt);
+    public long AbortAt => Volatile.Read(ref _abortAt);
+
+    public bool IsClosing => AbortAt != 0;
 
     /// <summary>Whether the connection has ended or was aborted.</summary>
     public bool Gone { get; set; }
@@ -79,6 +83,8 @@ public sealed class LiveConnection
 
     /// <summary>The audio state, which is null until the client listens or speaks.</summary>
     public ConnectionVoice? Voice { get; set; }
+
+    /// <summary>Whether writes can still reach the client. The transport says so, whereas the hub sets Gone.</summary>
     public bool IsOpen => _outlet.IsOpen;
     public bool IsBusy => Volatile.Read(ref _busySincePlusOne) != 0;
 
@@ -145,7 +151,7 @@ public sealed class LiveConnection
     public void MarkReadyAfterFlush(RelaySeat seat) => _outlet.MarkReadyAfterFlush(seat);
 
     /// <summary>Plans the abort, or returns false if one is planned already.</summary>
-    public bool TryScheduleAbort(long at) => Interlocked.CompareExchange(ref _cutAt, at, 0) == 0;
+    public bool TryScheduleAbort(long at) => Interlocked.CompareExchange(ref _abortAt, at, 0) == 0;
 
     /// <summary>
     /// Ends the connection. It never throws, because it is called in loops over many connections and from write
@@ -158,6 +164,7 @@ public sealed class LiveConnection
         {
             if (IsBusy)
             {
+                // Abort would first send what was written, and this write may be stuck.
                 _outlet.Cut();
             }
             else

@@ -8,11 +8,10 @@ namespace Web.Live;
 
 /// <summary>
 /// Wraps SignalR's protocol for one connection. It counts incoming messages and unbindable calls against the
-/// connection's <see cref="ErrorBudget"/>, and calls <paramref name="spent"/> when that is used up. It also lets a room
-/// send frames only after the answer to Join has gone out, so that no frame overtakes it. A malformed message ends only
-/// this connection.
+/// connection's <see cref="ErrorBudget"/>. It also lets a room send its events (frames) to a connection that joins it
+/// only after the answer to Join has gone out, so that no frame overtakes that answer.
 /// </summary>
-public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connection, Action<LiveConnection> spent)
+public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connection, Action<LiveConnection> onSpent)
     : IHubProtocol
 {
     public string Name => inner.Name;
@@ -43,16 +42,17 @@ public sealed class WatchedProtocol(IHubProtocol inner, LiveConnection connectio
             return false;
         }
 
-        if (
+        var isBudgetSpent =
             connection.Errors.CountMessage()
-            || (message is InvocationBindingFailureMessage && connection.Errors.CountError())
-        )
+            || (message is InvocationBindingFailureMessage && connection.Errors.CountError());
+        if (isBudgetSpent)
         {
-            spent(connection);
+            onSpent(connection);
         }
 
-        // Every listener confirms its sound every few seconds. Handle that here and pass on a ping instead, because
-        // creating a hub instance for it would cost more than everything else.
+        // Every few seconds, each listener acknowledges the audio bytes that it got, so that it is sent more. Handle
+        // that here and pass on a ping instead, because creating a hub instance for it would cost more than everything
+        // else.
         if (
             message
                 is InvocationMessage { Target: nameof(ActivityHub.Heard), InvocationId: null, Arguments: [int bytes] }

@@ -12,7 +12,7 @@ namespace Web.Live;
 /// <param name="Ok">The command was committed.</param>
 /// <param name="Seq">The sequence number of its entry in the room's log.</param>
 /// <param name="Worth">Whether a reflection earns a point, or why not.</param>
-/// <param name="Repeat">The client id was already used, and what is stored under it is not known to be the same.</param>
+/// <param name="Repeat">Set for a reused client id whose first content cannot be compared with this one.</param>
 public sealed record AckAnswer(
     bool Ok,
     long? Seq,
@@ -24,8 +24,9 @@ public sealed record AckAnswer(
 );
 
 /// <summary>The answer to <c>Hello</c>: the study points that the client has missed, and the member's open gatherings.</summary>
-/// <param name="Calm">What the page read just before it connected is still current.</param>
+/// <param name="Calm">No news was sent lately, so what the page read before it connected is current.</param>
 /// <param name="PulseMs">In a cluster, the longest time for which the server sends nothing.</param>
+/// <param name="Node">The id of the member's organisation.</param>
 public sealed record HelloAnswer(
     string Member,
     string Node,
@@ -38,6 +39,8 @@ public sealed record HelloAnswer(
 
 /// <summary>The answer to <c>Join</c>, <c>Watch</c> and <c>Arrive</c>. Only the last has <c>hello</c> and <c>listening</c>.</summary>
 /// <param name="Recovered">The client can resume with <c>entries</c>. Otherwise it gets a snapshot.</param>
+/// <param name="Epoch">The version of the room's log, whose newest sequence number is <c>head</c>.</param>
+/// <param name="Listening">The connection now gets the room's sound.</param>
 public sealed record JoinAnswer(
     bool Ok,
     RefusalView? Refusal,
@@ -68,7 +71,7 @@ public abstract record SerializedAnswer([property: JsonIgnore] Refusal? Refusal)
 /// <param name="Group">The room of the caller's discussion group. It is absent if the caller stays in the hall.</param>
 public sealed record GroupFound(Refusal? Refusal, string? Group) : SerializedAnswer(Refusal);
 
-/// <summary>The answer to a participant's move in a round of opinions.</summary>
+/// <summary>The answer to a call such as <c>JudgeOpinion</c>. The hand is the caller's new view of the round.</summary>
 public sealed record Dealt(
     Refusal? Refusal,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] RoundHand? Hand = null

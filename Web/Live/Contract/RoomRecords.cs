@@ -8,7 +8,9 @@ namespace Web.Live;
 
 /// <summary>An entry of a room's log.</summary>
 /// <param name="R">The reaction counters that have changed, with their new totals.</param>
-/// <param name="Me">The message answers or mentions the reader. Only frames and replays say so.</param>
+/// <param name="Me">
+/// The message answers or mentions the reader. Only <c>frame</c> events and replayed entries say so, and not snapshots.
+/// </param>
 [Extends(typeof(EntryView))]
 public sealed record LiveEntry(ReactionTotal[]? R, bool? Me);
 
@@ -20,7 +22,10 @@ public sealed record ReactionTotal(long Seq, string Emoji, int Count);
 [Extends(typeof(LiveEntry))]
 public sealed record LiveMessage(bool? Hidden);
 
-/// <summary>The entry that opened a poll, with the poll's current state. <c>v</c> people may answer it.</summary>
+/// <summary>
+/// The entry that opened a poll, with the poll's current state. Its inherited field <c>v</c> is the number of people
+/// who may answer.
+/// </summary>
 /// <param name="Counts">The votes for each option. They are absent while the ballots are sealed.</param>
 [Extends(typeof(LiveEntry))]
 public sealed record LivePoll(PollForm Poll, int Ballots, int[]? Counts, bool Closed);
@@ -40,11 +45,13 @@ public sealed record LiveQuestion(
 
 /// <summary>Who is speaking in a meeting, and who is waiting to speak.</summary>
 /// <param name="Seconds">The time limit of a speaker, or 0 for none.</param>
+/// <param name="Fair">Those who have spoken least go first.</param>
 public sealed record LiveFloor(LiveHand[] Hands, LiveSpeaker? Speaker, bool Fair, int Seconds);
 
 /// <summary>A raised hand.</summary>
 /// <param name="Order">It was raised on a point of order.</param>
 /// <param name="Spoke">The seconds for which the member has already had the floor.</param>
+/// <param name="S">The sequence number of the entry that raised it.</param>
 public sealed record LiveHand(long S, string Member, string Name, bool Order, int Spoke);
 
 /// <summary>The member who has the floor.</summary>
@@ -61,7 +68,10 @@ public sealed record LiveSpeaker(
 /// <summary>The posting rules that apply in a room.</summary>
 public sealed record LivePostingRules(int Version, string Text);
 
-/// <summary>A gathering in a snapshot. All readers share it, so it leaves out <c>mine</c>.</summary>
+/// <summary>
+/// A gathering in a snapshot. All readers share it, so <c>mine</c>, the reader's relation to the gathering, is declared
+/// again here as optional, and is never sent.
+/// </summary>
 [Extends(typeof(BriefView))]
 public sealed record SharedBrief(Mine? Mine);
 
@@ -97,6 +107,7 @@ public sealed record LiveSnapshot(
 /// <param name="Denied">Those whose appeal was denied.</param>
 /// <param name="Reacted">The member's latest reactions.</param>
 /// <param name="Called">The latest messages that answer or mention the member.</param>
+/// <param name="Expected">The member is expected to attend.</param>
 public sealed record LiveSeat(
     bool Officer,
     bool MaySpeak,

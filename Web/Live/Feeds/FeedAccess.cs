@@ -25,7 +25,7 @@ public sealed class FeedAccess(
     public FeedPass? ForMember(string id, HttpContext context)
     {
         var (member, session) = (context.User.Member(), context.User.Session());
-        return RoomId.IsMeeting(id) ? new FeedPass(id, member, FindSeat, Authorize) : null;
+        return RoomId.IsMeeting(id) ? new FeedPass(id, holder: member, FindSeat, Authorize) : null;
 
         RelaySeat? FindSeat() =>
             connections
@@ -34,7 +34,8 @@ public sealed class FeedAccess(
                 .Select(it => it.Seats.Find(id))
                 .FirstOrDefault(static seat => seat is not null);
 
-        // In a cluster the member's seat (joined hub connection) may be on another node, so the room's grain is asked.
+        // The pass calls this every few seconds if FindSeat finds no seat (joined hub connection). In a cluster the
+        // seat may be on another node, so the room's grain is asked.
         async Task<Refusal?> Authorize() =>
             await sessions.FindAsync(session, CancellationToken.None) is null
             || await actors.Find(member) is not { } actor
@@ -42,11 +43,14 @@ public sealed class FeedAccess(
                 : (await rooms.Submit(id, new SeeFeeds(actor))).Refusal;
     }
 
-    /// <summary>Creates a pass for the hall display that an officer opens on their own computer.</summary>
+    /// <summary>
+    /// Creates a pass for the hall display that an officer opens on their own computer. It counts as another viewer
+    /// than the officer's own pages, and needs the right to read the meeting's log.
+    /// </summary>
     public FeedPass ForOfficer(string id, HttpContext context)
     {
         var (member, session) = (context.User.Member(), context.User.Session());
-        return new FeedPass(id, $"wall {member}", NoSeat, Authorize) { IsHall = true };
+        return new FeedPass(id, holder: $"wall {member}", NoSeat, Authorize) { IsHall = true };
 
         async Task<Refusal?> Authorize()
         {
@@ -76,9 +80,10 @@ public sealed class FeedAccess(
                 (await guest.Submit(static actor => new GuestHere(actor))).Refusal
             );
 
+    /// <summary>Creates a pass for a display in the meeting hall, which is known by the token in its cookie.</summary>
     public async Task<FeedPass?> ForScreen(HttpContext context) =>
         context.Request.ReadCookie(HallRoutes.Cookie) is { } token && await screens.Find(token) is { Gathering: { } id }
-            ? new FeedPass(id, token, NoSeat, async () =>
+            ? new FeedPass(id, holder: token, NoSeat, async () =>
                 (await screens.Find(token))?.Gathering == id ? null : CommonRefusals.NotFound
             )
             {

@@ -3,8 +3,8 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <param name="Through">The total bytes of the frames after the key frame, up to and including this one.</param>
-internal sealed record CachedFrame(uint Number, ReadyMessage Message, long Through);
+/// <param name="BytesSinceKey">The total bytes of the frames after the key frame, up to and including this one.</param>
+internal sealed record CachedFrame(uint Number, ReadyMessage Message, long BytesSinceKey);
 
 /// <summary>
 /// Caches one video feed (a shared screen or a camera) on this node: its last key frame and all later frames, so that a
@@ -59,12 +59,12 @@ internal sealed class FeedCache(Feed feed)
         }
 
         if (
-            frames is [.., { Through: < MaxBytes } last]
+            frames is [.., { BytesSinceKey: < MaxBytes } last]
             && frames.Length < MaxFrames
             && last.Number + 1 == header.Number
         )
         {
-            var cached = new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), last.Through + frame.Length);
+            var cached = new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), last.BytesSinceKey + frame.Length);
             _frames = [.. frames, cached];
         }
         else
@@ -77,8 +77,9 @@ internal sealed class FeedCache(Feed feed)
     public bool HasChangedSince(uint? seen) => seen < _lastChangedFrame;
 
     /// <summary>Returns the index of a viewer's next frame. One who is before the key frame skips to it.</summary>
-    /// <param name="seen">The number of the last frame that they were sent, or null. If it is before the key frame, the offset wraps around.</param>
+    /// <param name="seen">The number of the last frame that they were sent, or null.</param>
     public static int Next(CachedFrame[] frames, uint? seen) =>
+        // For a frame before the key frame, the unsigned offset wraps around and is too large.
         frames.Length > 0 && seen - frames[0].Number is { } offset && offset < frames.Length ? (int)offset + 1 : 0;
 
     /// <summary>
@@ -94,8 +95,9 @@ internal sealed class FeedCache(Feed feed)
         }
 
         var keyBytes = key.Message.Payload.Length;
+        var afterKey = frames[^1].BytesSinceKey;
         var bytes = seen.Select(it => Next(frames, it))
-            .Sum(next => frames[^1].Through - (next == 0 ? -keyBytes : frames[next - 1].Through));
+            .Sum(next => next == 0 ? keyBytes + afterKey : afterKey - frames[next - 1].BytesSinceKey);
         var isKeyCheaper = bytes > 1.5 * viewers * keyBytes;
         // If a frame has arrived meanwhile, it may be the key frame, so none is requested.
         _wantsKey |= isKeyCheaper && frames == _frames;
@@ -103,16 +105,18 @@ internal sealed class FeedCache(Feed feed)
     }
 
     /// <summary>
-    /// Whether a viewer should wait for a new key frame instead of catching up. A key frame goes to everybody, so it is
-    /// requested only if the budget can deliver it within two seconds, and at most every ten seconds for a slow viewer
-    /// of a screen.
+    /// Whether a viewer should wait for a new key frame instead of catching up, which this then requests. A key frame
+    /// goes to everybody, so it is requested only if the budget can deliver it within two seconds, and at most every
+    /// ten seconds for a slow viewer of a screen.
     /// </summary>
     /// <param name="rate">Bytes a second that each viewer can be sent.</param>
     public bool ShouldAwaitKeyFrame(CachedFrame[] frames, int next, bool isNewcomer, int rate, long now)
     {
         var keyBytes = frames[0].Message.Payload.Length;
-        var behind = frames[^1].Through - frames[Math.Max(0, next - 1)].Through;
-        if ((behind <= keyBytes + CatchUpBytes && frames.Length - next <= CatchUpFrames) || keyBytes / 2 > rate)
+        var behind = frames[^1].BytesSinceKey - frames[Math.Max(0, next - 1)].BytesSinceKey;
+        var canCatchUp = behind <= keyBytes + CatchUpBytes && frames.Length - next <= CatchUpFrames;
+        var keyTakesOverTwoSeconds = keyBytes / 2 > rate;
+        if (canCatchUp || keyTakesOverTwoSeconds)
         {
             return false;
         }

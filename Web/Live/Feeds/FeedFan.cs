@@ -54,12 +54,14 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
 
     public FeedViewer[] Viewers => _viewers;
 
+    /// <summary>The numbers of the feeds that need a key frame.</summary>
     public int[] WantedKeys => [.. _feeds.Where(static it => it.WantsKey).Select(static it => it.Feed.Number)];
 
     public void Add(FeedViewer viewer)
     {
         viewer.SentAt = viewer.CameAt = time.Milliseconds();
-        // A polling viewer whose last poll was marked as behind is still behind.
+        // Each long poll is a new viewer, which brings the tag of the feed list that it got last. If that was the
+        // variant for viewers who are behind, it is still behind.
         viewer.LacksSince =
             _list is { } list && viewer.SentListTag == list.Behind.Tag ? viewer.CameAt - BehindMilliseconds : null;
         FeedViewer[] holdersViewers;
@@ -122,8 +124,8 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     }
 
     /// <summary>
-    /// Measures the viewers and the rate that each can be sent, as a report for the grain. Call it only from the thread
-    /// that runs the rounds.
+    /// Measures the viewers and the rate that each can be sent, as a report for the grain. It also pauses or resumes
+    /// cameras, and queues the viewers who are behind. Call it only from the thread that runs the rounds.
     /// </summary>
     public FeedAudience MeasureAudience()
     {
@@ -234,9 +236,9 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
             return true;
         }
 
-        var hasScreen = TrySendAllFeeds(viewer, now, ref cost);
+        var isWithinBudget = TrySendAllFeeds(viewer, now, ref cost);
         viewer.Served();
-        return hasScreen;
+        return isWithinBudget;
     }
 
     private bool TrySendAllFeeds(FeedViewer viewer, long now, ref long cost)
@@ -258,6 +260,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
 
                 if (!feed.HasChangedSince(viewer.GetLastFrame(feed.Feed)))
                 {
+                    // The viewer has caught up, so they get the list without the mark of being behind.
                     viewer.LacksSince = null;
                     SendFeedList(viewer, list, now, ref cost);
                 }
@@ -281,6 +284,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
             || feed.ShouldAwaitKeyFrame(frames, next, isNewcomer: seen is null, _ratePerViewer, now)
         )
         {
+            // Nothing is sent now. A newcomer who waits for a key frame is among the first to get it.
             if (seen is null && next < frames.Length && _awaitingKey.Count < MaxAwaitingKey)
             {
                 _awaitingKey.Add(viewer);

@@ -13,6 +13,8 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
     private const long LapseMilliseconds = 2_800;
 
     private volatile RelaySeat? _seat;
+
+    /// <summary>In monotonic milliseconds, like every <c>now</c>. The pass starts out expired.</summary>
     private long _confirmedAt = -LapseMilliseconds;
 
     public string Gathering => gathering;
@@ -22,16 +24,17 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
     public bool IsHall { get; init; }
 
     public bool IsValid(long now) =>
-        _seat is { } seat ? IsTaken(seat) : now - Volatile.Read(ref _confirmedAt) < LapseMilliseconds;
+        _seat is { } seat ? IsStillConnected(seat) : now - Volatile.Read(ref _confirmedAt) < LapseMilliseconds;
 
     public bool NeedsRenewal(long now) =>
-        _seat is { } seat ? !IsTaken(seat) : now - Volatile.Read(ref _confirmedAt) >= RenewMilliseconds;
+        _seat is { } seat ? !IsStillConnected(seat) : now - Volatile.Read(ref _confirmedAt) >= RenewMilliseconds;
 
     /// <summary>Checks the permission again. Returns null if it is still valid, or else the refusal.</summary>
     public async Task<Refusal?> Renew(long now)
     {
-        if (findSeat() is { } seat && IsTaken(seat))
+        if (findSeat() is { } seat && IsStillConnected(seat))
         {
+            // The timer is set to expired, so that no grace period follows when the seat goes.
             Volatile.Write(ref _confirmedAt, now - LapseMilliseconds);
             _seat = seat;
             return null;
@@ -43,5 +46,6 @@ public sealed class FeedPass(string gathering, string holder, Func<RelaySeat?> f
         return refusal;
     }
 
-    private static bool IsTaken(RelaySeat seat) => seat is { Left: false, Connection: { Gone: false, AbortAt: 0 } };
+    private static bool IsStillConnected(RelaySeat seat) =>
+        seat is { Left: false, Connection: { Gone: false, IsClosing: false } };
 }

@@ -24,6 +24,8 @@ internal sealed class FeedRelay(
     private TaskCompletionSource _signal = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task _leasing = Task.CompletedTask;
     private long _leasedAt = -LeaseMilliseconds;
+
+    /// <summary>The numbers of the feeds whose key frame was requested, in the report that renews the lease.</summary>
     private int[] _requestedKeyFrames = [];
     private long _passesCheckedAt;
 
@@ -91,6 +93,7 @@ internal sealed class FeedRelay(
         } while (step != RoundStep.Done);
     }
 
+    /// <summary>Resets the signal, and starts or extends the round.</summary>
     private void BeginRound()
     {
         if (_signal.Task.IsCompleted)
@@ -106,9 +109,8 @@ internal sealed class FeedRelay(
     {
         var (now, wanted) = (time.Milliseconds(), Fan.WantedKeys);
         _requestedKeyFrames = [.. _requestedKeyFrames.Intersect(wanted)];
-        if (
-            _leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || wanted.Length > _requestedKeyFrames.Length)
-        )
+        var hasUnrequestedKeyFrame = wanted.Length > _requestedKeyFrames.Length;
+        if (_leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || hasUnrequestedKeyFrame))
         {
             (_leasedAt, _requestedKeyFrames) = (now, wanted);
             _leasing = LeaseAsync(observer);

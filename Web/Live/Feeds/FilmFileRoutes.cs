@@ -27,6 +27,8 @@ public sealed class FilmFileRoutes : IRoutes
         api.MapLazyGet("/hall/films/{film}/file", ForScreen).Produces<Stream>(contentType: Binary).AllowAnonymous();
     }
 
+    // StageCaller binds the route's {id}, and is null unless the caller is a member or guest of that gathering. With
+    // "hall", somebody who may chair gets the priority in traffic that the hall's screen has.
     private static async Task<IResult> ForCaller(
         string film,
         StageCaller? caller,

@@ -12,8 +12,8 @@ namespace Web.Live;
 /// </summary>
 internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) : FeedViewer(pass)
 {
-    private const long BehindMilliseconds = 2_000;
-    private const long GoneMilliseconds = 30_000;
+    private const long PauseAfterMilliseconds = 2_000;
+    private const long EndAfterMilliseconds = 30_000;
 
     /// <summary>A confirmation is a number in decimal digits.</summary>
     private const int MaxConfirmationBytes = 20;
@@ -27,6 +27,9 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
     private Task _writing = Task.CompletedTask;
     private bool _isTransportReleased;
 
+    /// <summary>
+    /// Whether more may be sent. It also ends a viewer whose write failed or who has stopped confirming.
+    /// </summary>
     public override bool IsReady(long now)
     {
         long waited;
@@ -35,12 +38,12 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
             waited = _unconfirmed.TryPeek(out var at) ? now - at : 0;
         }
 
-        if (waited > GoneMilliseconds || _writing.IsFaulted)
+        if (waited > EndAfterMilliseconds || _writing.IsFaulted)
         {
             End();
         }
 
-        return waited < BehindMilliseconds && _writing.IsCompletedSuccessfully;
+        return waited < PauseAfterMilliseconds && _writing.IsCompletedSuccessfully;
     }
 
     public override void Send(ReadyMessage message, long now)
@@ -85,7 +88,8 @@ internal sealed class SocketViewer(FeedPass pass, ConnectionContext transport) :
                 && TryConfirm(count)
             )
             {
-                _stream.SendHeartbeat(1);
+                // This sends nothing. It refills the stream's allowance for bytes that the client may send.
+                _stream.SendHeartbeat(seconds: 1);
             }
         }
         catch (Exception gone)

@@ -53,12 +53,18 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
     /// <summary>The running total granted to each room, from which a <see cref="RoomShare"/> works out its income.</summary>
     private double _earnedPerRoom;
     private double _liveDebt;
+
+    // Live is the meter's running total of bytes, which counts only live traffic.
     private (long At, long Live) _filled = (time.GetTimestamp(), meter.BytesOnWire);
     private (long At, long Live) _measured = (time.GetTimestamp(), meter.BytesOnWire);
     private double _liveRate;
 
     private double Rate => options.UplinkMegabits * BytesPerMegabit * Usable;
 
+    /// <summary>
+    /// Returns the bytes a second that the room can count on, or null if there is no limit. At least
+    /// <paramref name="voice"/> bytes a second are set aside for live traffic, even if nobody speaks now.
+    /// </summary>
     public RoomRates? RatesOf(string room, double voice = 0)
     {
         if (options.UplinkMegabits == 0)
@@ -73,9 +79,9 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
             var others = _rooms.Where(it => it.Key != room).Select(static it => it.Value.Rate.All).ToArray();
             var share = free / (others.Length + 1);
             return new RoomRates(
-                Math.Max(share, free - others.Sum()),
-                share * RoomShare.HallPart,
-                _rooms.GetValueOrDefault(room)?.Rate.Sound ?? 0
+                All: Math.Max(share, free - others.Sum()),
+                Hall: share * RoomShare.HallPart,
+                Sound: _rooms.GetValueOrDefault(room)?.Rate.Sound ?? 0
             );
         }
     }
@@ -97,7 +103,8 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
             // The lower the priority, the higher the floor: from zero for Hall to four fifths of the bucket for Ahead.
             var floor = Rate * BurstSeconds * (int)kind / ((int)Traffic.Ahead + 1);
             var share = kind == Traffic.Ahead ? null : GetRefilledShare(room);
-            // A room spends its own share first, and then borrows from the node's balance.
+            // A room spends its own share first, and then borrows from the node's balance. The hall's screen has an
+            // allowance of its own within that share.
             if (share is not null && (kind == Traffic.Hall ? share.LeftForHall > 0 : share.Left > floor / _rooms.Count))
             {
                 share.Left -= bytes;
@@ -163,10 +170,10 @@ public sealed class TrafficBudget(LiveOptions options, LiveMeter meter, TimeProv
     private void Refill()
     {
         var (rate, now, live) = (Rate, time.GetTimestamp(), meter.BytesOnWire);
-        var balance = (time.GetElapsedTime(_filled.At, now).TotalSeconds * rate) - (live - _filled.Live) - _liveDebt;
-        var earned = Math.Max(0, balance);
+        var netIncome = (time.GetElapsedTime(_filled.At, now).TotalSeconds * rate) - (live - _filled.Live) - _liveDebt;
+        var earned = Math.Max(0, netIncome);
         // If live traffic alone exceeded the budget, at most one second's worth is carried over as debt.
-        _liveDebt = Math.Min(earned - balance, rate);
+        _liveDebt = Math.Min(Math.Max(0, -netIncome), rate);
         _balance = Math.Min(_balance + earned, rate * BurstSeconds);
         _earnedPerRoom += earned / Math.Max(1, _rooms.Count);
         _filled = (now, live);

@@ -64,8 +64,9 @@ public sealed class ViewerRoutes : IRoutes
     ) => await Serve(await access.ForScreen(context), after, list, context, relays, throttle);
 
     /// <summary>
-    /// Requests are throttled per viewer and apart from their other requests, because a whole hall may share one IP
-    /// address.
+    /// Serves a viewer, or refuses if there is no pass. A poll names the last frame that it has of each feed
+    /// (<paramref name="after"/>) and the tag of its list of feeds (<paramref name="list"/>). Requests are throttled
+    /// under a key of their own for each viewer, because a whole hall may share one IP address.
     /// </summary>
     private static async Task<IResult> Serve(
         FeedPass? pass,

@@ -15,6 +15,9 @@ public sealed class ChatActivity(HubConnections connections) : IWebFeature
     private List<ChatNews> _waiting = [];
     private bool _isNotifying;
 
+    /// <summary>
+    /// Queues the news. The first caller runs the loop, until TakeWaiting finds none and clears the flag.
+    /// </summary>
     public async Task Notify(ChatNews news)
     {
         lock (_gate)
@@ -54,12 +57,13 @@ public sealed class ChatActivity(HubConnections connections) : IWebFeature
         }
     }
 
-    private void Push(Dictionary<string, ReadyMessage> byNode)
+    private void Push(Dictionary<string, ReadyMessage> byOrganisation)
     {
         using var batch = SendBatch.Gather();
         foreach (var connection in connections.All.Where(static it => !it.IsProgram))
         {
             var actor = connection.Actor;
+            // A member has the chat of their own branch or group, of that group's branch, and of further memberships.
             Offer(connection, actor.Node);
             if (actor.IsInGroup)
             {
@@ -72,9 +76,9 @@ public sealed class ChatActivity(HubConnections connections) : IWebFeature
             }
         }
 
-        void Offer(LiveConnection connection, string node)
+        void Offer(LiveConnection connection, string organisation)
         {
-            if (byNode.TryGetValue(node, out var message))
+            if (byOrganisation.TryGetValue(organisation, out var message))
             {
                 connection.Push(message);
             }

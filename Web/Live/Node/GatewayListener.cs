@@ -26,7 +26,7 @@ public sealed class GatewayListener(
     {
         if (member == MemberNotifications.OpenPages)
         {
-            // Do not await this: it pauses between passes, and later notices must not wait for that.
+            // This address means every open page. Notify pauses between broadcasts, so it is not awaited.
             pages.Notify(push.Notice!).Ignore();
             return;
         }
@@ -34,6 +34,7 @@ public sealed class GatewayListener(
         var devices = connections.GetAll(member);
         if (push.Notice is not null && devices.Length == 0)
         {
+            // The notice may mean that the member's cached rights are stale.
             actors.Forget(member);
         }
 
@@ -85,6 +86,8 @@ public sealed class GatewayListener(
         var invited = await running.Invited(news.Gathering.Info, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
         using var batch = SendBatch.Gather();
+        // Marking tells pages that connect soon afterwards to reload. NewsScope.Find returns the member's relation to
+        // the gathering (Mine), or null if it does not concern them.
         foreach (var connection in connections.MarkNewsAndGetAll())
         {
             if (
@@ -117,6 +120,7 @@ public sealed class GatewayListener(
         }
     }
 
+    /// <summary>A program is a client with an API token. It gets no private events.</summary>
     private static IEnumerable<LiveConnection> WithoutPrograms(LiveConnection[] devices) =>
         devices.Where(static it => !it.IsProgram);
 

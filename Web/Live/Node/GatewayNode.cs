@@ -18,7 +18,7 @@ public sealed class GatewayNode(
     GatewayListener listener,
     HubConnections connections,
     LiveSockets sockets,
-    LivePolls polls,
+    LivePolls longPolls,
     RelayDirectory relays,
     Visits visits,
     OnlineReports online,
@@ -40,6 +40,8 @@ public sealed class GatewayNode(
 {
     public static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(250);
     public const int TicksPerSecond = 4;
+
+    /// <summary>How often the reports of who is online and the watches on branches are renewed in full.</summary>
     public const int TicksPerRenewal = 40;
     private static readonly TimeSpan MaxDrain = TimeSpan.FromSeconds(10);
 
@@ -50,10 +52,10 @@ public sealed class GatewayNode(
     private const int MinSocketsForLowLatency = 1_000;
 
     /// <summary>
-    /// From this many connections in rooms on, heavy background work yields to the rooms. Fewer need only the half core that
-    /// they get anyway.
+    /// From this many connections in rooms on, heavy background work yields to the rooms. Fewer need only the half core
+    /// that it leaves them anyway.
     /// </summary>
-    private const int LiveSeats = 50;
+    private const int MinSeatsForPriority = 50;
 
     private IGatewayObserver? _listener;
 
@@ -82,11 +84,12 @@ public sealed class GatewayNode(
         var registeringPolls = Task.CompletedTask;
         for (var tick = 0L; ; tick++)
         {
-            // Heavy background work gets only the time that the live rooms leave, so it does not count as load.
+            // Pace sets how often rooms send, from the node's load. Heavy background work gets only the time that the
+            // live rooms leave, so it does not count as load.
             pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, admission.Waiting);
             Try("sweep", connections.Sweep);
-            // New study items and reflections (comments) reach their readers within a second. Checking the latter may
-            // cost a send to thousands.
+            // New study items and reflections (comments) reach their readers within a second. Reflections are checked
+            // less often, because a change may cost a send to thousands.
             if (tick % 3 == 0)
             {
                 StartUnlessRunning(ref checkingReflections, "reflections", reflections.PushChanges);
@@ -100,19 +103,20 @@ public sealed class GatewayNode(
             if (tick % (TicksPerSecond * sockets.HeartbeatSeconds) == 0)
             {
                 Try("beat", sockets.SendHeartbeats);
+                // This is the share of sockets that the node encrypts itself, which makes a send cost more.
                 pace.Encrypted = sockets.Encrypted;
                 AvoidLongCollections(sockets.Count >= MinSocketsForLowLatency);
             }
 
             if (tick % TicksPerSecond == 0)
             {
-                Try("polls", polls.CheckHeartbeats);
-                if (relays.All.Sum(static relay => relay.Fan.SeatCount) >= LiveSeats)
+                Try("polls", longPolls.CheckHeartbeats);
+                if (relays.All.Sum(static relay => relay.Fan.SeatCount) >= MinSeatsForPriority)
                 {
                     HeavyWork.NoteLiveRooms();
                 }
 
-                StartUnlessRunning(ref registeringPolls, "poll router", polls.Register);
+                StartUnlessRunning(ref registeringPolls, "poll router", longPolls.Register);
                 // This runs apart from the duties that call grains, because ending a session must not wait for a silo.
                 StartUnlessRunning(ref checkingSessions, "sessions", sessions.Check);
                 StartUnlessRunning(ref checkingRights, "rights", rights.Check);
@@ -219,6 +223,6 @@ public sealed class GatewayNode(
 
         // Close the connections that have not left by now.
         sockets.CloseAll();
-        polls.CloseAll();
+        longPolls.CloseAll();
     }
 }

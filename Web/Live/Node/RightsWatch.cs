@@ -40,6 +40,7 @@ public sealed class RightsWatch(
         }
 
         var changed = await changes.Since(_cursor, time.GetUtcNow());
+        // Anybody means that members beyond those listed may be affected, as when an organisation moves in the tree.
         if (changed.Anybody)
         {
             actors.ForgetAll();
@@ -65,13 +66,14 @@ public sealed class RightsWatch(
                 .Find(seat.Gathering)
                 ?.Review.ReviewIfRightsChanged(
                     seat,
-                    RoomId.IsChat(seat.Gathering) && changed.Members.Contains(seat.Connection.Member)
+                    always: RoomId.IsChat(seat.Gathering) && changed.Members.Contains(seat.Connection.Member)
                 );
         }
 
         _cursor = changed.Cursor;
         foreach (var relay in relays.All)
         {
+            // Repeat the checks of seats for which the room's grain could not be reached.
             relay.Review.Retry();
         }
     }

@@ -36,13 +36,12 @@ public sealed class RunningGatheringsCache(
         var mine = new List<LiveBrief>();
         foreach (var brief in live)
         {
-            if (
-                NewsScope.Find(brief.Info, brief.Terms, actor, await Invited(brief.Info, [actor.Member])) is
-                { } standing
-            )
+            var invited = await Invited(brief.Info, [actor.Member]);
+            // Find returns null for a gathering that does not concern the member.
+            if (NewsScope.Find(brief.Info, brief.Terms, actor, invited) is { } relation)
             {
                 var counts = relays.Find(brief.Info.Id)?.Room.Counts ?? brief.Counts;
-                mine.Add(new LiveBrief(brief with { Counts = counts }, standing));
+                mine.Add(new LiveBrief(brief with { Counts = counts }, relation));
             }
         }
 
@@ -50,8 +49,8 @@ public sealed class RunningGatheringsCache(
     }
 
     /// <summary>
-    /// Returns which of the members are invited to a gathering that invites by list. Returns null for other gatherings,
-    /// and while the database is unavailable.
+    /// Returns which of the members are invited to a gathering that invites by list, each with whether they are
+    /// expected to attend. Returns null for other gatherings, and while the database is unavailable.
     /// </summary>
     public async ValueTask<Dictionary<string, bool>?> Invited(GatheringInfo info, IEnumerable<string> members)
     {
@@ -77,8 +76,8 @@ public sealed class RunningGatheringsCache(
     private async Task<IReadOnlyList<GatheringBrief>> Briefs(Task<IReadOnlyList<GatheringSummary>> reading)
     {
         var live = await reading;
-        var heads = await figures.Get([.. live.Select(static it => it.Info.Id)]);
-        return [.. live.Select(it => new GatheringBrief(it.Info, it.Terms, heads[it.Info.Id].Counts()))];
+        var headCounts = await figures.Get([.. live.Select(static it => it.Info.Id)]);
+        return [.. live.Select(it => new GatheringBrief(it.Info, it.Terms, headCounts[it.Info.Id].Counts()))];
     }
 
     private async Task<IReadOnlyList<GatheringBrief>> Read()

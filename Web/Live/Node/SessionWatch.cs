@@ -22,6 +22,7 @@ public sealed class SessionWatch(
     /// <summary>Every session is looked up at least this often, in case the database triggers that list ended sessions are switched off.</summary>
     private static readonly TimeSpan CompareAtLeastEvery = TimeSpan.FromMinutes(2);
 
+    /// <summary>When a check was last due, in monotonic milliseconds.</summary>
     private long _checkedAt;
 
     /// <summary>The identity of the database server at the last check. It changes in a failover.</summary>
@@ -38,7 +39,7 @@ public sealed class SessionWatch(
     {
         var at = DateTimeOffset.FromUnixTimeMilliseconds(Volatile.Read(ref _confirmedAt));
         return Array.Exists(connections.GetAll(session.Member), it =>
-            it.Session == session.Id && it.AbortAt == 0 && it.SessionGoodUntil > at && it.Actor.Offices is []
+            it.Session == session.Id && !it.IsClosing && it.SessionGoodUntil > at && it.Actor.Offices is []
         )
             ? at
             : null;
@@ -104,6 +105,7 @@ public sealed class SessionWatch(
     private async Task<HashSet<string>?> ListedSinceLastCheck(DateTimeOffset now)
     {
         var since = now - DateTimeOffset.FromUnixTimeMilliseconds(_confirmedAt);
+        // An end stays listed only for a while, so the last good check must be well within that time.
         var listed = since.Duration() < EndedSessions.Listed / 2 ? await ends.Lately() : null;
         var before = _server;
         _server = await ends.Server();
@@ -112,12 +114,13 @@ public sealed class SessionWatch(
 
     private async Task VerifySessions(LiveConnection[] toVerify, DateTimeOffset now)
     {
+        // A program is a client with an API token. Its Session is the token's id.
         var idsByIsToken = toVerify.ToLookup(static it => it.IsProgram, static it => it.Session);
-        var open = await ends.Expiries(idsByIsToken[false], now);
+        var sessionExpiries = await ends.Expiries(idsByIsToken[false], now);
         var endedTokens = (await tokens.Ended([.. idsByIsToken[true]])).ToHashSet();
         foreach (var connection in toVerify)
         {
-            if (open.TryGetValue(connection.Session, out var expiry))
+            if (sessionExpiries.TryGetValue(connection.Session, out var expiry))
             {
                 connection.SessionGoodUntil = expiry < now + CompareAtLeastEvery ? expiry : now + CompareAtLeastEvery;
             }

@@ -8,6 +8,7 @@ namespace Web.Live;
 /// Reports a member's first connection of the day on this web node to the member's grain, which counts it as a visit.
 /// Reports are throttled, and put off while a crowd arrives. A failed one is repeated at the member's next connection.
 /// </summary>
+/// <param name="pace">Knows whether a crowd is joining a gathering, which it calls a rush.</param>
 public sealed class Visits(
     ILiveGrains grains,
     HubCalendar calendar,
@@ -22,10 +23,12 @@ public sealed class Visits(
     /// </summary>
     public const int MaxConcurrentReports = 64;
 
-    /// <summary>More arrivals than this in <see cref="RushSpan"/> are a rush, as after a restart. Visits wait for its end.</summary>
-    private const int Rush = 100;
+    /// <summary>
+    /// More arrivals than this in <see cref="BurstSpan"/> are a burst, as after a restart. Visits wait for its end.
+    /// </summary>
+    private const int BurstArrivals = 100;
 
-    private static readonly TimeSpan RushSpan = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BurstSpan = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
 
     /// <summary>The longest that a report is put off while a crowd is joining a gathering.</summary>
@@ -34,8 +37,8 @@ public sealed class Visits(
     private readonly SemaphoreSlim _reportSlots = new(MaxConcurrentReports);
     private readonly ConcurrentDictionary<string, DateOnly> _lastVisitByMember = new(StringComparer.Ordinal);
     private int _arrived;
-    private long _countedAt,
-        _rushAt;
+    private long _lastSampledAt,
+        _lastBurstAt;
 
     public void RecordConnection(LiveConnection connection)
     {
@@ -54,15 +57,15 @@ public sealed class Visits(
         var arrivedAt = Stopwatch.GetTimestamp();
         // Every hundredth arrival measures how long the last hundred took.
         if (
-            Interlocked.Increment(ref _arrived) % Rush == 0
-            && Stopwatch.GetElapsedTime(Interlocked.Exchange(ref _countedAt, arrivedAt), arrivedAt) < RushSpan
+            Interlocked.Increment(ref _arrived) % BurstArrivals == 0
+            && Stopwatch.GetElapsedTime(Interlocked.Exchange(ref _lastSampledAt, arrivedAt), arrivedAt) < BurstSpan
         )
         {
-            Volatile.Write(ref _rushAt, arrivedAt);
+            Volatile.Write(ref _lastBurstAt, arrivedAt);
         }
 
         await _reportSlots.WaitAsync();
-        await WaitOutRush(arrivedAt);
+        await WaitUntilQuiet(arrivedAt);
         try
         {
             await grains.Member(member).Visit();
@@ -76,15 +79,15 @@ public sealed class Visits(
         _reportSlots.Release();
     }
 
-    private async Task WaitOutRush(long arrivedAt)
+    private async Task WaitUntilQuiet(long arrivedAt)
     {
-        while (MustWaitForRush() || MustWaitForCrowd())
+        while (MustWaitForBurst() || MustWaitForCrowd())
         {
-            await Task.Delay(RushSpan);
+            await Task.Delay(BurstSpan);
         }
 
-        bool MustWaitForRush() =>
-            Stopwatch.GetElapsedTime(Volatile.Read(ref _rushAt)) < RushSpan
+        bool MustWaitForBurst() =>
+            Stopwatch.GetElapsedTime(Volatile.Read(ref _lastBurstAt)) < BurstSpan
             && Stopwatch.GetElapsedTime(arrivedAt) < MaxWait;
 
         bool MustWaitForCrowd() => pace is { IsRush: true } && Stopwatch.GetElapsedTime(arrivedAt) < MaxWaitInCrowd;

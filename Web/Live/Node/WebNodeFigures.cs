@@ -32,36 +32,36 @@ public sealed class WebNodeFigures(
         var sample = new NodeSample(
             options.Node,
             time.Now(),
-            (int)metrics.Total(LiveMeter.Connections),
-            (int)metrics.Total(LiveMeter.Relays),
-            Rate(LiveMeter.Posts),
-            Rate(LiveMeter.Refusals),
-            Rate(LiveMeter.Frames),
-            Rate(LiveMeter.FrameBytes, 1024),
-            TakeP99(LiveMeter.PostDuration),
-            TakeP99(JournalMetrics.DurationName),
-            TakeP99(LiveMeter.Lag),
-            (int)metrics.Total(JournalMetrics.QueueName),
-            Rate(LiveMeter.BehindName),
-            Rate(LiveMeter.Resyncs),
-            Rate(LiveMeter.SlowCloses),
-            Rate(LiveMeter.SignIns),
-            Math.Round(TakeProcessorSeconds() / seconds, 3),
-            (int)(Environment.WorkingSet / BytesPerMegabyte),
-            (int)(GC.GetGCMemoryInfo().HeapSizeBytes / BytesPerMegabyte)
+            Connections: (int)metrics.Total(LiveMeter.Connections),
+            Rooms: (int)metrics.Total(LiveMeter.Relays),
+            Posts: Rate(LiveMeter.Posts),
+            Refusals: Rate(LiveMeter.Refusals),
+            Frames: Rate(LiveMeter.Frames),
+            Kilobytes: Rate(LiveMeter.FrameBytes, 1024),
+            AckMs: TakeP99(LiveMeter.PostDuration),
+            CommitMs: TakeP99(JournalMetrics.DurationName),
+            LagMs: TakeP99(LiveMeter.Lag),
+            Queue: (int)metrics.Total(JournalMetrics.QueueName),
+            Behind: Rate(LiveMeter.BehindName),
+            Resyncs: Rate(LiveMeter.Resyncs),
+            Slow: Rate(LiveMeter.SlowCloses),
+            SignIns: Rate(LiveMeter.SignIns),
+            Processor: Math.Round(TakeProcessorSeconds() / seconds, 3),
+            MemoryMb: (int)(Environment.WorkingSet / BytesPerMegabyte),
+            HeapMb: (int)(GC.GetGCMemoryInfo().HeapSizeBytes / BytesPerMegabyte)
         )
         {
             Polling = (int)metrics.Total(LiveMeter.PollingName),
         };
-        // Chats and a gathering's groups are left out, because even how much is said in them is private.
+        // Chats and a gathering's groups are samplesToGo out, because even how much is said in them is private.
         var rooms = relays
             .All.Where(static relay => !RoomId.IsChat(relay.Room.Gathering) && !RoomId.IsGroup(relay.Room.Gathering))
             .Select(relay => new RoomFigures(
                 relay.Room.Gathering,
                 options.Node,
-                relay.Fan.SeatCount,
-                relay.Room.Head,
-                Math.Round(relay.Fan.Rate, 1)
+                Connections: relay.Fan.SeatCount,
+                Head: relay.Room.Head, // The number of entries in the room's log.
+                Rate: Math.Round(relay.Fan.Rate, 1)
             ))
             .OrderByDescending(static room => room.Connections)
             .Take(MaxRooms);
@@ -82,14 +82,14 @@ public sealed class WebNodeFigures(
     private double TakeP99(string name)
     {
         var (bounds, buckets) = metrics.Buckets(name);
-        var before = _buckets.GetValueOrDefault(name);
+        var before = _buckets.GetValueOrDefault(name, []);
         _buckets[name] = buckets;
-        var fresh = buckets.Select((count, i) => count - (i < before?.Length ? before[i] : 0)).ToArray();
-        var left = (long)Math.Ceiling(fresh.Sum() * 0.99);
-        for (var i = 0; i < fresh.Length && left > 0; i++)
+        var newCounts = buckets.Select((count, i) => count - (i < before.Length ? before[i] : 0)).ToArray();
+        var samplesToGo = (long)Math.Ceiling(newCounts.Sum() * 0.99);
+        for (var i = 0; i < newCounts.Length && samplesToGo > 0; i++)
         {
-            left -= fresh[i];
-            if (left <= 0)
+            samplesToGo -= newCounts[i];
+            if (samplesToGo <= 0)
             {
                 return bounds[Math.Min(i, bounds.Length - 1)];
             }

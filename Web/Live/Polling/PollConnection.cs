@@ -15,15 +15,15 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
     /// <summary>How long a poll is held open: longer than the pause between pings, and shorter than proxies wait.</summary>
     private static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(20);
 
-    private TaskCompletionSource _nextCall = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private long _lastCallAt;
+    private TaskCompletionSource _nextPost = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _lastPostAt;
     private long _answeredAt;
     private long _expectedPollNumber = 1;
     private bool _isReceiving;
     private bool _isSending;
 
     /// <summary>Answers a poll once there are messages for the client. A concurrent or repeated poll ends the connection.</summary>
-    /// <param name="number">As in <see cref="LongPollCall.Number"/>. The poll that opened the connection was 0.</param>
+    /// <param name="number">The poll's number, from 0 for the first; null if the client does not count them.</param>
     public async Task<LongPollAnswer> ReceiveAsync(long? number, CancellationToken requestAborted)
     {
         // Browsers and proxies repeat a request whose answer they have lost.
@@ -50,10 +50,11 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
             return LongPollAnswer.Conflict;
         }
 
-        Volatile.Write(ref _lastCallAt, Environment.TickCount64);
-        Interlocked.Exchange(ref _nextCall, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
+        Volatile.Write(ref _lastPostAt, Environment.TickCount64);
+        Interlocked.Exchange(ref _nextPost, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
         var written = await Inbound.Writer.WriteAsync(messages);
         Volatile.Write(ref _isSending, false);
+        // IsCompleted means that the reader has closed, so the answer is 404: no such connection.
         return written.IsCompleted ? LongPollAnswer.Unknown : LongPollAnswer.Empty;
     }
 
@@ -70,14 +71,16 @@ internal sealed class PollConnection(string id, PollMailbox mailbox) : LiveTrans
         return Inbound.Reader.CompleteAsync();
     }
 
-    /// <summary>Waits out the gap between responses, unless the client awaits the answer to a call.</summary>
+    /// <summary>
+    /// Waits out the gap between responses, unless the client awaits the answer to something that it posted.
+    /// </summary>
     private async Task KeepGapAsync()
     {
-        var (called, now) = (Volatile.Read(ref _nextCall).Task, Environment.TickCount64);
+        var (posted, now) = (Volatile.Read(ref _nextPost).Task, Environment.TickCount64);
         var left = _answeredAt + GapMilliseconds - now;
-        if (left > 0 && now - Volatile.Read(ref _lastCallAt) > GapMilliseconds)
+        if (left > 0 && now - Volatile.Read(ref _lastPostAt) > GapMilliseconds)
         {
-            await Task.WhenAny(called, Task.Delay((int)left));
+            await Task.WhenAny(posted, Task.Delay((int)left));
         }
     }
 }

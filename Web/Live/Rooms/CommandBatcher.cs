@@ -90,7 +90,10 @@ public sealed class CommandBatcher(
         return waiter.Task;
     }
 
-    /// <summary>Runs the action once the batch in flight is answered, or returns false if there is none.</summary>
+    /// <summary>
+    /// Runs the action once the batch in flight is answered, or returns false if there is none. The relay uses it to
+    /// answer a poster before it sends to the whole room. A second action replaces the first.
+    /// </summary>
     public bool TryRunAfterAnswers(Action act)
     {
         lock (_gate)
@@ -112,8 +115,8 @@ public sealed class CommandBatcher(
         {
             var started = Stopwatch.GetTimestamp();
             var answers = await Send(batch);
-            // A pool thread runs its most recently queued work first, so whatever the action queues runs after the answers
-            // below.
+            // The action comes first so that its work runs last: a pool thread takes its most recently queued work
+            // first, and that will be the answers below.
             Interlocked.Exchange(ref _afterAnswers, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
             {
@@ -149,7 +152,7 @@ public sealed class CommandBatcher(
                     return answers;
                 }
 
-                // The activation is shutting down. The next call reaches its successor.
+                // Another activation of the grain has taken over, and the next call reaches it.
                 faultId ??= answers[0].Refusal!.FaultId;
             }
             catch (DiskFullException)

@@ -4,8 +4,9 @@ namespace Web.Live;
 
 /// <summary>
 /// Limits how many messages a second a large room shows live, because nobody could read more. A message that is left
-/// out is still in the log, and frames give its position. The chair's messages and all other kinds of entry are always
-/// sent. Not thread-safe: the lock of its <see cref="RelayRoom"/> guards it.
+/// out is still in the log, and clients get its sequence number, so that they see no gap. Messages of those who lead
+/// (the chair, the lecturer) and all other kinds of entry are always sent. Not thread-safe: the lock of its
+/// <see cref="RelayRoom"/> guards it.
 /// </summary>
 public sealed class DisplayCap(LiveOptions options)
 {
@@ -17,11 +18,10 @@ public sealed class DisplayCap(LiveOptions options)
     /// <summary>Whether a new entry is left out, with <paramref name="inside"/> people in the room.</summary>
     public bool LeavesOut(Entry entry, int inside, long now)
     {
-        if (
-            entry is not { Kind: EntryKind.Message, Byline: null or { Leads: not true } }
-            || options.WholeRoomMost <= 0
-            || inside <= options.WholeRoomMost
-        )
+        var isOrdinaryMessage = entry is { Kind: EntryKind.Message, Byline: null or { Leads: not true } };
+        var isCapOn = options.WholeRoomMost > 0;
+        var isLargeRoom = inside > options.WholeRoomMost;
+        if (!isOrdinaryMessage || !isCapOn || !isLargeRoom)
         {
             return false;
         }

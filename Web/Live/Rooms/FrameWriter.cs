@@ -29,7 +29,10 @@ public readonly record struct EncodedFrame(
     bool NamesParts = false
 )
 {
-    /// <summary>Whether this shared frame suits the reader, who otherwise needs a personal one.</summary>
+    /// <summary>
+    /// Whether this shared frame suits the reader, who otherwise needs a personal one. <c>From</c> is the last entry
+    /// before they joined the chat, and <c>Unnamed</c> holds the names that they may not see.
+    /// </summary>
     public bool IsFor(Reader reader) =>
         !(Officers && reader.Officer)
         && Own?.Contains(reader.Member) != true
@@ -49,7 +52,7 @@ public sealed class FrameWriter(string gathering)
     /// <summary>
     /// Encodes the entries after <paramref name="after"/> up to <paramref name="last"/>, or a heartbeat if the two are
     /// equal. With a <paramref name="reader"/>, the frame is personal: it includes what that reader wrote or alone may
-    /// know.
+    /// know. A large room leaves some messages out (<see cref="DisplayCap"/>). The epoch is the version of the log.
     /// </summary>
     public EncodedFrame Encode(
         RelayRing ring,
@@ -88,6 +91,7 @@ public sealed class FrameWriter(string gathering)
             for (var seq = after + 1; seq <= last; seq++)
             {
                 var entry = ring.EntryAt(seq);
+                // The meeting's state (Proceedings) names the minute-taker and the lecturer.
                 namesParts |= entry.Proceedings is not null;
                 // Members whom the message answers or mentions get it with a mark, in a personal frame.
                 if (entry.Called is { } called)

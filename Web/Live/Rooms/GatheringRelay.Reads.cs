@@ -86,6 +86,7 @@ public sealed partial class GatheringRelay
             Room.WatchRoster(false);
         }
 
+        // The sender only lowers its count, and drops the seat when it next sees Left.
         Fan.Remove();
         SignalLoop();
     }
@@ -97,6 +98,7 @@ public sealed partial class GatheringRelay
             return null;
         }
 
+        // The generation counts how often this node's copy restarted from a snapshot. A cursor is valid only in one.
         (seat.Cursor, seat.Generation) = (page.Last, page.Generation);
         return new Joined
         {
@@ -172,7 +174,7 @@ public sealed partial class GatheringRelay
             if (count > 0)
             {
                 Room.TakeBefore(await _services.Store.Entries(_gathering, from, count, _stop.Token));
-                _services.Meter.Heal();
+                _services.Meter.Heal(); // Counts a read from the database.
             }
         }
         catch (Exception fault)
@@ -210,7 +212,7 @@ public sealed partial class GatheringRelay
             try
             {
                 Room.Take(await _services.Store.Entries(_gathering, after, PageEntries, _stop.Token));
-                _services.Meter.Heal();
+                _services.Meter.Heal(); // Counts a read from the database.
             }
             catch (Exception fault)
             {

@@ -64,6 +64,8 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
     public RelayRoom Room { get; }
     public RelayFan Fan { get; }
+
+    /// <summary>Checks again who may stay in the room, for example the former minute-taker (recorder).</summary>
     public SeatReview Review { get; }
 
     /// <summary>The batcher for commands in a round of opinions (大家说, "everybody speaks").</summary>
@@ -111,20 +113,20 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             Review.Dismiss(member);
         }
 
-        Fan.Voice.Take(frame);
+        Fan.Voice.Take(frame); // The frame lists the open microphones.
         switch (Room.Take(frame))
         {
             case FrameOutcome.Gap:
                 _ = FillGap();
                 break;
-            case FrameOutcome.OtherHistory:
+            case FrameOutcome.OtherHistory: // The grain was activated again, or its log has a new version.
                 Renew();
                 break;
         }
 
         Review.ReviewFormerRecorder();
         // In a large room, answer the poster before sending to everybody. Otherwise each step of the answer's way back
-        // from the grain would wait behind a part of the send round.
+        // from the grain would wait while the sender writes to its next MaxPart connections.
         var isSignalDeferred = Fan.SeatCount > RelayFan.MaxPart && _batcher.TryRunAfterAnswers(SignalLoop);
         if (!isSignalDeferred)
         {
@@ -228,7 +230,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             }
             catch (Exception fault)
             {
-                // A fault in one round must not end the room.
+                // A fault in one pass must not end the room.
                 _logger.Fault(fault, $"A round over {_gathering}");
                 _timer.Change(TimeSpan.FromSeconds(1), Timeout.InfiniteTimeSpan);
             }

@@ -15,12 +15,19 @@ public sealed class LiveRooms(RelayDirectory relays, HubConnections connections)
     public async Task<(GatheringInfo Charter, RoomState State)?> Read(string gathering) =>
         await relays.Open(gathering) is { Room: { Info: { } info } room } ? (info, room.State()) : null;
 
+    /// <summary>
+    /// Returns the meeting's agenda, roles and stage if the member has joined it on this node, else null.
+    /// </summary>
     public Proceedings? SeatedIn(string gathering, string member) =>
         relays.Find(gathering) is { Room: { IsClosed: false } room }
         && Array.Exists(connections.GetAll(member), connection => connection.Seats.Find(gathering) is not null)
             ? room.Proceedings
             : null;
 
+    /// <summary>
+    /// Returns the open microphones, and the sound since the batch numbered <paramref name="after"/>. A first poll
+    /// passes 0 and gets only the number to continue from. Returns null if the room is not live.
+    /// </summary>
     public async Task<SoundView?> Hear(string gathering, long after)
     {
         if (await relays.Open(gathering) is not { Room.IsClosed: false } relay)

@@ -1,9 +1,10 @@
 namespace Web.Live;
 
 /// <summary>
-/// Chooses how long the rooms on this web node wait between frames, from the node's load. While the node has time to
-/// spare, every message is sent at once. Under load, messages are collected, because a frame with forty of them costs
-/// about as much as a frame with one. The first message after a quiet spell never waits.
+/// Chooses how long the rooms on this web node wait between frames (pushes of new messages or sound), from the node's
+/// load, and detects a rush of arrivals. While the node has time to spare, every message is sent at once. Under load,
+/// messages are collected, because a frame with forty of them costs about as much as a frame with one. The first
+/// message after a quiet spell never waits.
 /// </summary>
 /// <remarks>
 /// The interval depends on what sending at once <em>would</em> cost, not on what sending costs now. A slower pace
@@ -28,15 +29,14 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// Shares of a core that sending at once would take. Below the first, nothing waits; from the second on, the full
     /// interval applies.
     /// </summary>
-    private const double SendingEasy = 0.25,
-        SendingFull = 0.75;
+    private const double WouldSendEasy = 0.25,
+        WouldSendFull = 0.75;
 
     /// <summary>
-    /// The share of a core that one busy room may take on an idle node, and the minimum of that left for sending
-    /// frames.
+    /// The share of a core that one busy room may take on an idle node, and the least of it that is kept for sending.
     /// </summary>
     private const double BriskShare = 0.42,
-        MinBriskFrames = 0.25;
+        MinShareForFrames = 0.25;
 
     /// <summary>Processor time of checking, storing and answering one message.</summary>
     private const double EntrySeconds = 0.6e-3;
@@ -46,8 +46,8 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// As the actual sending of all rooms rises between these shares of a core, the interval goes from brisk to
     /// longest.
     /// </summary>
-    private const double SentEasy = 0.46,
-        SentFull = 0.8;
+    private const double ActualSendEasy = 0.46,
+        ActualSendFull = 0.8;
 
     /// <summary>Shares of a core for sending and all other work together.</summary>
     private const double NodeEasy = 0.6,
@@ -72,8 +72,8 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private const int RushQueue = 100;
 
     /// <summary>
-    /// A send round with sound is late after the first duration, and counts as late for the second after each of its
-    /// parts.
+    /// A send round with sound is late once it has taken <c>LateMilliseconds</c>. Each report of that keeps
+    /// <see cref="IsSoundLate"/> true for <c>LateForMilliseconds</c>.
     /// </summary>
     private const long LateMilliseconds = 100,
         LateForMilliseconds = 20;
@@ -94,7 +94,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     private double _waitFraction;
 
     /// <summary>From 0 (the interval is the brisk one) to 1 (it is the longest).</summary>
-    private double _strain;
+    private double _briskToLongest;
     private double _soundStretchFraction;
 
     /// <summary>The share of this node's sockets that it encrypts itself. Such a send costs a quarter more.</summary>
@@ -117,15 +117,15 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         // One room is sent by one thread, however many cores the node has.
         var waitFraction = Math.Max(
             Volatile.Read(ref _waitFraction),
-            FractionBetween(members * rate * SecondsPerSend, SendingEasy, SendingFull)
+            FractionBetween(members * rate * SecondsPerSend, WouldSendEasy, WouldSendFull)
         );
         var longest = MaxInterval(members);
-        var shareForFrames = Math.Max(MinBriskFrames, BriskShare - (rate * EntrySeconds));
+        var shareForFrames = Math.Max(MinShareForFrames, BriskShare - (rate * EntrySeconds));
         var brisk = Math.Min(
             longest,
             Math.Max(MinBriskMilliseconds, members * SecondsPerSend / shareForFrames * 1_000)
         );
-        return (long)Math.Round(waitFraction * double.Lerp(brisk, longest, Volatile.Read(ref _strain)));
+        return (long)Math.Round(waitFraction * double.Lerp(brisk, longest, Volatile.Read(ref _briskToLongest)));
     }
 
     /// <summary>
@@ -138,7 +138,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             <= MiddleRoom => MinMiddleMilliseconds
                 + ((MaxMiddleMilliseconds - MinMiddleMilliseconds) * (members - SmallRoom) / (MiddleRoom - SmallRoom)),
             _ => Math.Clamp(
-                (long)Math.Round(members * SendSeconds / SendingEasy * 1_000),
+                (long)Math.Round(members * SendSeconds / WouldSendEasy * 1_000),
                 LargeMilliseconds,
                 HugeMilliseconds
             ),
@@ -212,15 +212,15 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             var rushThreshold = _isRush ? RushFrom / 2 : RushFrom;
             _isRush = _newcomers.Update(now) / cores >= rushThreshold || waiting >= RushQueue;
             var (sendAtOnce, other) = (_sendAtOnceLoad.Update(now) / cores, _otherLoad.Update(now) / cores);
-            var full = FractionBetween(sendAtOnce + other + (_soundLoad.Update(now) / cores), NodeEasy, NodeFull);
-            Volatile.Write(ref _waitFraction, Math.Max(FractionBetween(sendAtOnce, SendingEasy, SendingFull), full));
-            Volatile.Write(ref _soundStretchFraction, full);
+            var nodeFullness = FractionBetween(sendAtOnce + other + (_soundLoad.Update(now) / cores), NodeEasy, NodeFull);
+            Volatile.Write(ref _waitFraction, Math.Max(FractionBetween(sendAtOnce, WouldSendEasy, WouldSendFull), nodeFullness));
+            Volatile.Write(ref _soundStretchFraction, nodeFullness);
             var sent = _actualSendLoad.Update(now) / cores;
             var strain = Math.Max(
-                FractionBetween(sent, SentEasy, SentFull),
+                FractionBetween(sent, ActualSendEasy, ActualSendFull),
                 FractionBetween(sent + other, NodeEasy, NodeFull)
             );
-            Volatile.Write(ref _strain, _isRush ? 1 : strain);
+            Volatile.Write(ref _briskToLongest, _isRush ? 1 : strain);
         }
     }
 

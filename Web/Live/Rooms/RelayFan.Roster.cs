@@ -56,8 +56,8 @@ public sealed partial class RelayFan
         }
     }
 
-    // Officers of a higher organisation get only the counts. Their client then reloads the page, which shows each name
-    // as that person has chosen.
+    // The lines give reasons for absence, so a watcher who may not read those gets only the counts. Their client then
+    // reloads the list over HTTP, which withholds the names that members have chosen not to show to them.
     private void SendRosterCounts(RelaySeat seat)
     {
         var (lines, version, counts) = room.Roster(seat.RosterCursor);

@@ -8,7 +8,7 @@ namespace Web.Live;
 /// Fans one room's log entries out to its seats (joined connections) on this web node, in send rounds. Seats that are
 /// up to date share one encoded frame. A seat with a write in progress is skipped and later gets one merged frame, and
 /// a seat that is behind the ring of recent entries gets a snapshot, so nothing waits for a slow client. One thread at
-/// a time runs the rounds; any thread may add or remove seats. Other parts of the class send sound and roster changes.
+/// a time runs the rounds; any thread may add or remove seats. Other parts send sound (voice) and roster changes.
 /// </summary>
 public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvider time, LiveMeter meter, Pace pace)
 {
@@ -44,6 +44,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private long _lastHeartbeatAt;
     private long _countsSentAt;
     private long _rosterSentAt;
+
+    /// <summary>The head that the last finished round began with.</summary>
     private long _sentHead;
     private long _sentCountsVersion = -1;
 
@@ -51,16 +53,17 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private bool _hasLateSeats;
     private bool _isRoomSilent;
 
-    // The remaining fields describe the round in progress. This one is the room's state when it began.
+    // The remaining fields describe the round in progress. This one is the room's state when it began: the newest and
+    // oldest entry in memory, and the generation, which rises when the room restarts from a snapshot.
     private (long Head, long First, int Generation, long CountsVersion) _round;
 
-    /// <summary>The last entry that this part of the round carries.</summary>
+    /// <summary>The last entry that this part of the round carries. It may be newer than the round.</summary>
     private long _newest;
     private bool _countsDue;
     private bool _heartbeatDue;
     private long _now;
     private long _bytesSent;
-    private long _reportedLeftOut;
+    private long _reportedCappedMessages;
     private int _framesSent;
     private int _nextSeat;
 
@@ -134,6 +137,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         var next = _hasLateSeats ? _lateRoundAt : _lastHeartbeatAt + HeartbeatInterval;
         if (room.Head != _sentHead || IsVoiceDue)
         {
+            // A sound packet may start the next round earlier. This is when the timer must.
             next = OverdueAt;
         }
 
@@ -210,8 +214,8 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         // Newcomers and slow readers get the slowest pace: otherwise each of them would set off one round after another.
         _lateRoundAt = Math.Max(_nextRoundAt, _now + Pace.MaxInterval(_seats.Count));
         meter.Round(_framesSent, _bytesSent, took, delay);
-        meter.LeftOut(room.LeftOut - _reportedLeftOut);
-        _reportedLeftOut = room.LeftOut;
+        meter.LeftOut(room.LeftOut - _reportedCappedMessages);
+        _reportedCappedMessages = room.LeftOut;
         return true;
     }
 
@@ -296,6 +300,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         seat.WasSentCountsOnly = false;
         if (sent == 0 && (_heartbeatDue || seat.NeedsCounts))
         {
+            // The seat is up to date, so this frame is a heartbeat, perhaps with counts.
             return TryWriteFrame(seat, withEntries: true, merged: false) ? 1 : 0;
         }
 

@@ -83,6 +83,8 @@ public sealed class RelayRing
     public byte[] Json(long seq, Reader reader)
     {
         ref var slot = ref At((int)(seq - First));
+        // An entry with the meeting's state is no message, so it only needs the names removed that this reader may not
+        // see.
         if (reader.Unnamed is { } unnamed && slot.Entry.Proceedings is { } proceedings)
         {
             return EntryJson.Encode(
@@ -94,12 +96,14 @@ public sealed class RelayRing
             );
         }
 
+        // The entry answers or mentions ("calls") the reader, and is marked for them.
         if (slot.Entry.Calls(reader.Member))
         {
             return EntryJson.EncodeForCalled(_retractions.ApplyTo(slot.Entry));
         }
 
-        // A chat's reader may not see what was written up to reader.From, before they joined, nor a repetition of such a text.
+        // A chat's reader may not see what was written up to reader.From, before they joined, nor a repetition of such
+        // a text. Repeats is the sequence number of the repeated entry.
         var predatesReader = seq <= reader.From || (slot.Entry.Repeats > 0 && slot.Entry.Repeats <= reader.From);
         return slot.Entry.IsPrivate || predatesReader
             ? EntryJson.Encode(
@@ -178,6 +182,7 @@ public sealed class RelayRing
 
     private Slot CreateSlot(Entry entry, long now, bool leftOut)
     {
+        // ApplyTo has already removed what a later entry hid, so the encoder need not (hidden: false).
         var json = EntryJson.Encode(_retractions.ApplyTo(entry).RedactFor(reader: null, officer: false), hidden: false);
         _bytes += json.Length;
         return new Slot(entry, json, now, leftOut);

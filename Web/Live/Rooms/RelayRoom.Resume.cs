@@ -6,8 +6,9 @@ namespace Web.Live;
 
 /// <summary>
 /// The part of this node's copy of a room that brings a joining connection up to date. It replays the entries after the
-/// client's last position (a sequence number in the room's log) if they all fit in one answer, and otherwise supplies a snapshot
-/// of the room. The ring is the in-memory buffer of the latest entries.
+/// client's last position (a sequence number in the room's log) if they all fit in one answer, and otherwise supplies a
+/// snapshot of the room. The ring is the in-memory buffer of the latest entries. Both answers name the generation,
+/// which rises when this copy restarts and makes earlier positions invalid.
 /// </summary>
 public sealed partial class RelayRoom
 {
@@ -20,6 +21,9 @@ public sealed partial class RelayRoom
     /// <summary>One snapshot serves everyone who comes within this time.</summary>
     public const long SnapshotMilliseconds = 100;
 
+    /// <summary>
+    /// The shared snapshot. The other part of the class clears it when a message is hidden or edited.
+    /// </summary>
     private SharedSnapshot? _snapshot;
     private long _snapshotAt;
     private Counts? _snapshotCounts;
@@ -90,9 +94,9 @@ public sealed partial class RelayRoom
 
     /// <summary>
     /// Returns a snapshot, whose head is the position to continue from. The shared one is encoded at most once per
-    /// <see cref="SnapshotMilliseconds"/>, or at once after a message was hidden. A reader gets a personal one if they
-    /// joined the chat after one of its messages (<paramref name="from"/>), or may not see some names
-    /// (<paramref name="unnamed"/>).
+    /// <see cref="SnapshotMilliseconds"/>. A reader gets a personal one if it has messages up to the sequence number
+    /// <paramref name="from"/>, which they may not see, or if the names of the <paramref name="unnamed"/> members are
+    /// withheld from them.
     /// </summary>
     public (SharedSnapshot Snapshot, int Generation) Snapshot(long from = 0, IReadOnlySet<string>? unnamed = null)
     {
@@ -124,7 +128,9 @@ public sealed partial class RelayRoom
         }
     }
 
-    /// <summary>Whether the state is newer than the entry, and none of its messages is that old or repeats a text that is.</summary>
+    /// <summary>
+    /// Whether the state, its messages and the entries whose text they repeat all come after this one.
+    /// </summary>
     private static bool IsEntirelyAfter(RoomState state, long seq) =>
         seq < state.Head
         && !Array.Exists(state.Messages, m => m.Entry.Seq <= seq || (m.Entry.Repeats > 0 && m.Entry.Repeats <= seq));

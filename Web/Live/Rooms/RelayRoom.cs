@@ -15,10 +15,11 @@ public enum FrameOutcome
 }
 
 /// <summary>
-/// This web node's copy of one live room (a gathering or a chat): the state folded from its log, a ring of recent encoded entries and the
-/// attendance counts. <see cref="GatheringRelay"/> feeds it with the grain's frames, and <see cref="RelayFan"/> reads
-/// frames for clients from it. It all derives from the log, so anything lost can be read again. Thread-safe; nothing
-/// waits inside its lock.
+/// This web node's copy of one live room (a gathering or a chat): the state folded from its log, a ring of recent
+/// encoded entries and the attendance counts. <see cref="GatheringRelay"/> feeds it with the grain's frames, and
+/// <see cref="RelayFan"/> reads frames for clients from it. It all derives from the log, so anything lost can be read
+/// again. Thread-safe; nothing waits inside its lock. RelayRoom.Resume.cs builds the snapshot for joining clients, with
+/// the times of opening and closing.
 /// </summary>
 public sealed partial class RelayRoom(string gathering, TimeProvider time, DisplayCap? cap = null)
 {
@@ -116,6 +117,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// <summary>Records that the room's organisation has moved to another path in the organisation tree.</summary>
     public void Move(string path) => _info = _info! with { NodePath = path };
 
+    /// <summary>Applies, holds or drops a frame from the grain. The result says what else to do.</summary>
     public FrameOutcome Take(RoomFrame frame)
     {
         lock (_gate)
@@ -202,9 +204,9 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     /// <summary>
     /// Encodes a frame of the entries after <paramref name="after"/>, within both limits, or a heartbeat if there are
     /// none to send. Returns null if the ring does not cover the position. With a <paramref name="reader"/>, the frame
-    /// is personal and includes what others are not shown or may not know.
+    /// is personal and includes their own capped messages and the private entries that they may see.
     /// </summary>
-    public EncodedFrame? EncodeFrame(long after, int entries, int bytes, bool counts, Reader? reader = null)
+    public EncodedFrame? EncodeFrame(long after, int maxEntries, int maxBytes, bool withCounts, Reader? reader = null)
     {
         lock (_gate)
         {
@@ -213,8 +215,8 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
                 return null;
             }
 
-            var last = entries == 0 ? after : _ring.FindRunEnd(after, entries, bytes);
-            return _frames.Encode(_ring, Epoch, after, last, counts ? Counts : null, time.GetUtcNow(), reader);
+            var last = maxEntries == 0 ? after : _ring.FindRunEnd(after, maxEntries, maxBytes);
+            return _frames.Encode(_ring, Epoch, after, last, withCounts ? Counts : null, time.GetUtcNow(), reader);
         }
     }
 

@@ -38,27 +38,31 @@ public sealed class RelaySeat(
     public bool Watching { get; } = watching;
     public Reader Reader => new(_member, Officer, from, Unnamed);
 
-    /// <inheritdoc cref="UnnamedParts.For"/>
+    /// <summary>The members whose names are withheld from this reader, or null.</summary>
     public IReadOnlySet<string>? Unnamed { get; init; }
 
-    /// <summary><see cref="SeatReview"/> changes this and the next two properties.</summary>
+    /// <summary>Whether the member is an officer of the room. <see cref="SeatReview"/> keeps it up to date.</summary>
     public bool Officer { get; set; } = officer;
 
-    /// <summary>The member's rights when the room last checked this seat.</summary>
+    /// <summary>The member's rights when <see cref="SeatReview"/> last checked this seat.</summary>
     public Actor CheckedActor { get; set; } = connection.Actor;
 
-    /// <summary>Whether the device has yet to be notified that its permissions have changed.</summary>
+    /// <summary>
+    /// Whether <see cref="SeatReview"/> has yet to notify the device that its permissions have changed.
+    /// </summary>
     public bool IsOutdated { get; set; }
 
     /// <summary>The sequence number of the last entry written to the connection.</summary>
     public long Cursor { get; set; }
 
-    /// <summary>The <see cref="RelayRoom.Generation"/> for which the cursor is valid.</summary>
+    /// <summary>
+    /// The cursor is valid only until the room restarts from a snapshot, which raises its generation.
+    /// </summary>
     public int Generation { get; set; }
 
     /// <summary>
-    /// Whether the next frame must carry the attendance counts. The seat was skipped when they were sent, or has only
-    /// those of a shared snapshot, which may be older.
+    /// Whether the next frame must carry the attendance counts. It must if the seat was skipped when they were sent,
+    /// and after a snapshot, whose counts may be outdated.
     /// </summary>
     public bool NeedsCounts { get; set; } = true;
 
@@ -67,6 +71,8 @@ public sealed class RelaySeat(
     /// counts.
     /// </summary>
     public bool WasSentCountsOnly { get; set; }
+
+    /// <summary>The version of the attendance list that was last sent, if <see cref="WatchesRoster"/> is set.</summary>
     public long RosterCursor { get; set; }
 
     /// <summary>Whether the answer to Join has been written, so that frames may follow.</summary>

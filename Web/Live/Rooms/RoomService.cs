@@ -6,9 +6,9 @@ using Platform.Organisation;
 namespace Web.Live;
 
 /// <summary>
-/// Handles what <see cref="ActivityHub"/>'s clients do in a room, which is a gathering, a chat or a discussion thread. Commands
-/// go to the room's grain in batches. Reads are served from the relay, which is this server's copy of the room. A connection
-/// has a seat in each room that it has joined.
+/// Handles what <see cref="ActivityHub"/>'s clients do in a room, which is a gathering, a chat or a discussion thread.
+/// Commands go to the room's grain in batches. Reads are served from the relay, which is this server's copy of the
+/// room. A connection has a seat in each room that it has joined. <c>gathering</c> is the id of any kind of room.
 /// </summary>
 public sealed class RoomService(
     RelayDirectory relays,
@@ -47,7 +47,8 @@ public sealed class RoomService(
         using var activity = LiveMeter.Source.StartActivity("command");
         var command = create(await actors.Get(caller));
         var answer = await relays.GetBatcher(gathering).Submit(command);
-        // A new activation of the grain may not know of the seat yet, so report the seat and retry once.
+        // A new activation of the grain may not know of the seat yet, so report the seat and retry once. This is not
+        // tried for an API token (a program) or an officer's console (watching).
         if (
             answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule
             && !caller.IsProgram
@@ -131,7 +132,7 @@ public sealed class RoomService(
             return new Ack(PostRefusals.File, ClientId: message.ClientId);
         }
 
-        DateTimeOffset? until = message.Until is { } last ? DateTimeOffset.FromUnixTimeMilliseconds(last) : null;
+        DateTimeOffset? pinnedUntil = message.Until is { } last ? DateTimeOffset.FromUnixTimeMilliseconds(last) : null;
         var ack = await Send(
             caller,
             gathering,
@@ -143,8 +144,8 @@ public sealed class RoomService(
                 picture,
                 clip,
                 file,
-                until,
-                message.Good
+                pinnedUntil,
+                message.Good // It reports a good deed.
             )
             {
                 Meant = message.Meant?.OfType<string>().ToArray(),

@@ -63,7 +63,9 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
     }
 
-    /// <summary>Announces one seat to the grain now, for a command that reached a new activation before the review did.</summary>
+    /// <summary>
+    /// Reviews one seat now, which announces it to a new activation that a command has reached first.
+    /// </summary>
     public Task EnterAgain(RelaySeat seat) => Review(seat);
 
     /// <summary>Repeats the checks for which the grain could not be reached.</summary>
@@ -93,7 +95,7 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         // A failure can be ignored: a grain that misses a move can no longer commit, and its successor causes another
         // review of all seats.
         await _reportingMove.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var refusal = await device.RunJoinOrLeave(() => Enter(seat));
+        var refusal = await device.RunJoinOrLeave(() => RequestAdmission(seat));
         if (refusal?.Status == StatusCodes.Status503ServiceUnavailable)
         {
             _unanswered.Enqueue(seat);
@@ -106,16 +108,17 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
         }
         else if (seat is { IsOutdated: true, Left: false })
         {
+            // The device joins again, and so learns that it has become an officer or is one no more.
             seat.IsOutdated = false;
             device.Push(Events.Notice(new Notice(NoticeKinds.Seat, Id)));
         }
     }
 
     /// <summary>Asks the grain to admit the seat again, and dismisses it if it has lost its right. Returns the grain's refusal, if any.</summary>
-    private async Task<Refusal?> Enter(RelaySeat seat)
+    private async Task<Refusal?> RequestAdmission(RelaySeat seat)
     {
         var device = seat.Connection;
-        if (seat.Left || device.Gone || device.AbortAt != 0)
+        if (seat.Left || device.Gone || device.IsClosing)
         {
             return null;
         }
@@ -136,7 +139,8 @@ public sealed class SeatReview(GatheringRelay relay, CommandBatcher batcher, ILi
 
         if (mustGo || device.Gone)
         {
-            // Somebody who has only lost the console stays present for a while, and can take an ordinary seat.
+            // Lost gives the grace period of a lost connection. It is for somebody who may no longer watch from the
+            // officers' console but can take an ordinary seat. Somebody who is shut out leaves at once.
             await batcher.Submit(new Exit(device.Actor, device.Id, Lost: !isShutOut));
         }
 

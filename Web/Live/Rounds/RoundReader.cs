@@ -15,9 +15,12 @@ namespace Web.Live;
 public sealed class RoundReader(GatheringAccess access, RoundResults results, ShownPeople shown) : IWebFeature
 {
     /// <summary>The number of opinions that a phone shows before the reader asks for more.</summary>
-    private const int Leading = 3;
+    private const int LeadingCount = 3;
 
-    /// <summary>Concurrent callers share one read. It starts after they asked, so a hiding shows at once.</summary>
+    /// <summary>
+    /// Concurrent callers share one read for each key "gathering/round". It starts after they asked, so an opinion that
+    /// an officer has just hidden is gone at once.
+    /// </summary>
     private readonly GatheredReads<RoundView> _published = new(async keys =>
     {
         var pages = new Dictionary<string, RoundView>();
@@ -25,7 +28,7 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
         {
             var slash = key.LastIndexOf('/');
             var round = int.Parse(key.AsSpan(slash + 1), CultureInfo.InvariantCulture);
-            if (await results.Page(key[..slash], round, OpinionList.Leading, 0, isOfficer: false, Leading) is { } page)
+            if (await results.Page(key[..slash], round, OpinionList.Leading, after: 0, isOfficer: false, LeadingCount) is { } page)
             {
                 pages[key] = page;
             }
@@ -34,17 +37,18 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
         return pages;
     });
 
+    /// <summary>Reads the result if the actor may see the gathering, in which case <c>Among</c> returns it.</summary>
     public async Task<RoundRead> Read(Actor actor, string gathering, int round) =>
         await access.Among(actor, [gathering], default) is [var entrance]
-            ? await Shown(
+            ? await WithholdNames(
                 entrance.Reader,
-                results.Page(gathering, round, OpinionList.Leading, 0, entrance.Officer, Leading)
+                results.Page(gathering, round, OpinionList.Leading, after: 0, entrance.Officer, LeadingCount)
             )
             : new RoundRead(CommonRefusals.NotFound);
 
     /// <summary>Reads a published result for a non-officer in the room, whose seat proves their right.</summary>
     public Task<RoundRead> ReadSeated(Actor actor, GatheringInfo info, int round) =>
-        Shown(Seated(actor, info), _published.OfAsync($"{info.Id}/{round}"));
+        WithholdNames(Seated(actor, info), _published.OfAsync($"{info.Id}/{round}"));
 
     /// <summary>One opinion as members are shown it, for somebody in the room.</summary>
     public async Task<OpinionRead> FindSeated(Actor actor, GatheringInfo info, string? opinion) =>
@@ -58,7 +62,7 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
             WasInRoom = true,
         };
 
-    private async Task<RoundRead> Shown(ListReader reader, Task<RoundView?> reading) =>
+    private async Task<RoundRead> WithholdNames(ListReader reader, Task<RoundView?> reading) =>
         await reading is { } page
             ? new RoundRead(null, await shown.To(reader, page))
             : new RoundRead(CommonRefusals.NotFound);

@@ -9,8 +9,9 @@ namespace Web.Live;
 public sealed class RoundService(RelayDirectory relays, ActorReader actors, RoundReader reader)
 {
     /// <summary>
-    /// Sends a participant's move to the meeting's grain, and returns what that participant now sees of the round. Unlike other
-    /// commands it starts no trace, because one that named the command would reveal who wrote an opinion at that moment.
+    /// Sends a participant's move to the meeting's grain, and returns what that participant now sees of the round
+    /// (their "hand"). Unlike other commands it starts no trace, because one that named the command would reveal who
+    /// wrote an opinion at that moment.
     /// </summary>
     public async Task<IHubAnswer> Send(LiveConnection caller, string? gathering, Func<Actor, RoundMove> create)
     {
@@ -21,7 +22,8 @@ public sealed class RoundService(RelayDirectory relays, ActorReader actors, Roun
 
         var move = create(await actors.Get(caller));
         var answer = await relay.RoundBatcher.Submit(move);
-        // A new activation of the grain may not know of the seat yet, so report the seat and retry once.
+        // A new activation of the grain may not know of the seat yet, so report the seat and retry once. This is not
+        // tried for an API token (a program) or an officer's console (watching).
         if (answer.Refusal?.Rule == GatheringRefusals.NotInside.Rule && !caller.IsProgram && !seat.Watching)
         {
             await relay.Review.EnterAgain(seat);
@@ -31,7 +33,10 @@ public sealed class RoundService(RelayDirectory relays, ActorReader actors, Roun
         return new Dealt(answer.Refusal, answer.Hand);
     }
 
-    /// <summary>Returns a round's result. Members who request the one that was just published share a single query.</summary>
+    /// <summary>
+    /// Returns a round's result. Members who request the one that was just published share a single query
+    /// (<c>ReadSeated</c>). Officers get another view, and so read it themselves.
+    /// </summary>
     public async Task<IHubAnswer> Read(LiveConnection caller, string? gathering, int round)
     {
         if (relays.FindSeat(caller, gathering) is not var (seat, relay))

@@ -14,16 +14,16 @@ public sealed class ReadingReports(Readership readers, LessonPlayback lessons, I
     /// <summary>Records that a page shows the item. <paramref name="heard"/> says that its sound or video is playing.</summary>
     public async ValueTask RecordHeartbeat(LiveConnection page, string item, bool heard)
     {
-        var isLesson = LessonRules.IsId(item) && await lessons.RecordHeartbeat(page.Actor, item, heard);
-        if (
-            !_heartbeats.RecordHeartbeat(page.Member, page.Session, item, heard, clock.Now())
-            && (isLesson || await readers.IsCounted(page.Actor, item))
-        )
+        var mayPlayLesson = LessonRules.IsId(item) && await lessons.RecordHeartbeat(page.Actor, item, heard);
+        var isAlreadyMeasured = _heartbeats.RecordHeartbeat(page.Member, page.Session, item, heard, clock.Now());
+        // Time on any other item counts if the member may read it and it is not site news.
+        if (!isAlreadyMeasured && (mayPlayLesson || await readers.IsCounted(page.Actor, item)))
         {
             _heartbeats.Open(page.Member, page.Session, item, clock.Now());
         }
     }
 
+    /// <summary>Passes the collected time to the grains, and forgets lesson players that have stopped.</summary>
     /// <param name="all">Also reports time collected for less than a minute, because the node is stopping.</param>
     public Task Report(bool all = false)
     {

@@ -18,7 +18,9 @@ public sealed partial class RelayFan
     private readonly Dictionary<long, SoundFrame> _sounds = [];
     private volatile bool _hasListeners;
 
-    /// <summary>What <see cref="_hasListeners"/> was when the round began.</summary>
+    /// <summary>
+    /// What <see cref="_hasListeners"/> was when the round began. It stands in while the round resets that.
+    /// </summary>
     private volatile bool _hadListeners;
     private volatile bool _hasNewListener;
     private ReadyMessage? _microphones;
@@ -28,9 +30,14 @@ public sealed partial class RelayFan
     private long _roundSoundHead;
     private long _partSoundHead;
     private long _playedAt;
+
+    /// <summary>How long an overdue round still waits for its last packet.</summary>
     private long _packetGrace;
 
-    /// <summary>The sound for the seat that is being served, until it is written.</summary>
+    /// <summary>
+    /// The sound for the seat that is being served. <c>Send</c>, in the main part of the class, adds it to a frame
+    /// through <see cref="WithSound"/>, and clears it through <see cref="NoteSoundWritten"/>.
+    /// </summary>
     private (SoundListener Listener, SoundFrame Sound)? _unwritten;
 
     public RelayVoice Voice { get; } = new(gathering, time);
@@ -82,7 +89,7 @@ public sealed partial class RelayFan
 
         if (_isSoundRound && listener.Played < _partSoundHead)
         {
-            var listens = listener.IsReady && seat.Ready && connection.AbortAt == 0;
+            var listens = listener.IsReady && seat.Ready && !connection.IsClosing;
             _unwritten = listens && SoundAfter(listener.Played) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
             listener.Played = _partSoundHead;
         }
@@ -128,7 +135,7 @@ public sealed partial class RelayFan
         var interval = pace.SoundInterval(_seats.Count);
         pace.RecordSound(_seats.Count, Math.Min(_now - _playedAt, 2 * interval));
         _playedAt = _now;
-        // Where a frame is a single packet, there is no other to wait for.
+        // If each round carries only one packet of 20 ms, there is no other to wait for.
         _packetGrace = interval > SoundPackets.PacketMilliseconds ? SoundPackets.PacketMilliseconds : 0;
         return interval - EarlyMilliseconds;
     }

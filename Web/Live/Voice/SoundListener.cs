@@ -2,7 +2,7 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>How a connection wants a room's sound.</summary>
+/// <summary>How a connection wants a room's sound: not at all, as base64 in text messages, or in binary ones.</summary>
 public enum SoundForm
 {
     /// <summary>It gets no sound, only the list of open microphones.</summary>
@@ -25,7 +25,7 @@ public sealed class SoundListener(SoundForm form)
 
     public SoundForm Form => form;
 
-    /// <summary>The sequence number of the last run of sound packets that it was sent or has missed.</summary>
+    /// <summary>The number of the last batch of sound packets that it was sent or has missed.</summary>
     public long Played { get; set; }
 
     /// <summary>The last list of microphones that it was sent.</summary>
@@ -35,6 +35,7 @@ public sealed class SoundListener(SoundForm form)
 
     public void Sent(int bytes) => Interlocked.Add(ref _unconfirmed, bytes);
 
+    /// <summary>Subtracts bytes that have arrived, but never goes below zero, whatever the client claims.</summary>
     public void Confirm(int bytes) =>
         Interlocked.Add(ref _unconfirmed, -Math.Clamp(bytes, 0, Math.Max(0, Volatile.Read(ref _unconfirmed))));
 }

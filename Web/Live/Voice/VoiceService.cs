@@ -17,7 +17,8 @@ public sealed class VoiceService(
 )
 {
     /// <summary>
-    /// Starts sending a room's sound to the connection, or stops if <paramref name="form"/> is null. A connection listens to one
+    /// Starts sending a room's sound to the connection, or stops if <paramref name="form"/> is null. The form is
+    /// <c>binary</c>, <c>text</c> (base64) or <c>silent</c> (only the list of microphones). A connection listens to one
     /// room at a time. Returns null on success.
     /// </summary>
     public Refusal? Listen(LiveConnection caller, string? gathering, string? form)
@@ -36,6 +37,7 @@ public sealed class VoiceService(
         if (form is not null)
         {
             var voice = caller.Voice ??= new ConnectionVoice();
+            // Stop the sound of the previous room. Fan.Listen gives this seat its new listener.
             voice.Listening?.Listener = null;
             voice.Listening = seat;
             var soundForm = form switch
@@ -87,7 +89,7 @@ public sealed class VoiceService(
 
         var packets = Convert.FromBase64String(base64 ?? "");
         var voice = caller.Voice ??= new ConnectionVoice();
-        var count = SoundPackets.Count(packets, out var number);
+        var count = SoundPackets.Count(packets, out var microphoneNumber);
         if (
             packets.Length > SoundPackets.MaxBytes
             || !voice.Allowance.TrySpend(count, packets.Length, time.Milliseconds())
@@ -102,13 +104,13 @@ public sealed class VoiceService(
             return VoiceRefusals.Packets;
         }
 
-        if (voice.Microphone is not { } microphone || caller.AbortAt != 0)
+        if (voice.Microphone is not { } microphone || caller.IsClosing)
         {
             return VoiceRefusals.Closed;
         }
 
         // Packets of the connection's previous microphone may still arrive, and are dropped.
-        if (number == microphone.Number)
+        if (microphoneNumber == microphone.Number)
         {
             microphone.Sound(caller.Member, packets).Ignore();
         }

@@ -8,7 +8,10 @@ using Platform.Sockets;
 
 namespace Web.Live;
 
-/// <summary>What a method of <see cref="ActivityHub"/> returns. All refusals are written in the same shape.</summary>
+/// <summary>
+/// What a method of <see cref="ActivityHub"/> returns. All refusals are written in the same shape, with <c>ok:
+/// false</c>. Any other answer is a success.
+/// </summary>
 public interface IHubAnswer
 {
     Refusal? Refusal { get; }
@@ -70,6 +73,7 @@ public sealed class HubAnswerConverter : JsonConverter<IHubAnswer>
 
 /// <summary>The answer to a command: committed, or refused.</summary>
 /// <param name="Worth">For a reflection (a comment on a study item), whether it earns a point, or why not.</param>
+/// <param name="Repeat">For a retry, whether its content matched. Changed content is refused.</param>
 public sealed record Ack(
     Refusal? Refusal,
     long Seq = 0,
@@ -114,13 +118,19 @@ public sealed record Ack(
     }
 }
 
-/// <summary>The answer to Join: the entries after the client's last position, or a snapshot of the room.</summary>
+/// <summary>
+/// The answer to Join: the entries after the client's last position, or a snapshot of the room.
+/// <see cref="JoinAnswer"/> and <see cref="LiveSeat"/> explain its fields. The seat and <c>You</c> are null only in a
+/// refusal.
+/// </summary>
 public sealed record Joined : IHandWrittenAnswer
 {
     /// <summary>The seat that may get frames once this answer is written.</summary>
     public RelaySeat? Seat { get; init; }
     public Refusal? Refusal { get; init; }
     public EntranceView? You { get; init; }
+
+    /// <summary>Whether the client can resume with <see cref="Entries"/> instead of a snapshot.</summary>
     public bool Recovered { get; init; }
     public string Epoch { get; init; } = "";
     public long Head { get; init; }
@@ -242,7 +252,9 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
 {
     public Refusal? Refusal { get; init; }
 
-    /// <summary>Whether no news was sent lately, so that what the page has just loaded is still valid.</summary>
+    /// <summary>
+    /// Whether no news of gatherings or study items was sent lately, so that the page need not reload.
+    /// </summary>
     public bool Calm { get; init; }
 
     /// <summary>Whether the node sends something at least every <see cref="LiveTransport.Pulse"/>.</summary>

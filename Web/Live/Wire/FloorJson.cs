@@ -19,8 +19,8 @@ public static class FloorJson
             writer.WriteNumber("s"u8, hand.Seq);
             writer.WriteString("member"u8, hand.Member);
             writer.WriteString("name"u8, hand.Name);
-            writer.WriteBoolean("order"u8, hand.Order);
-            writer.WriteNumber("spoke"u8, hand.Spoke);
+            writer.WriteBoolean("order"u8, hand.Order); // Whether it is a point of order.
+            writer.WriteNumber("spoke"u8, hand.Spoke); // The seconds for which the member has had the floor.
             writer.WriteEndObject();
         }
 
@@ -32,13 +32,13 @@ public static class FloorJson
             writer.WriteString("name"u8, speaker.Name);
             writer.WriteNumber("since"u8, speaker.Since.ToUnixTimeMilliseconds());
             WriteOptional(writer, "endsAt"u8, speaker.EndsAt);
-            WriteOptional(writer, "left"u8, speaker.Left);
+            WriteOptional(writer, "left"u8, speaker.Left); // The milliseconds that remain, while paused.
             writer.WriteBoolean("paused"u8, speaker.Paused);
             writer.WriteEndObject();
         }
 
-        writer.WriteBoolean("fair"u8, floor.Fair);
-        writer.WriteNumber("seconds"u8, floor.Seconds);
+        writer.WriteBoolean("fair"u8, floor.Fair); // Whether those who have spoken least go first.
+        writer.WriteNumber("seconds"u8, floor.Seconds); // The time for each speaker, or 0 for no limit.
         writer.WriteEndObject();
     }
 

@@ -13,8 +13,8 @@ public static class RequestShape
     private const int MaxMentions = 100;
 
     /// <summary>
-    /// Checks the ids that say which of several members with the same name a message mentions. Only meetings and chats
-    /// accept them.
+    /// Checks the ids that say which of several members with the same name a message mentions. Threads (of study items
+    /// and forum topics) do not accept them.
     /// </summary>
     public static bool AreValidMentions(string? room, string?[]? members) =>
         members is null
@@ -29,8 +29,8 @@ public static class RequestShape
         || (Shape.Id(clip.Media) && clip.Kind is "voice" or "video" && clip.Seconds > 0 && clip.Bytes > 0);
 
     /// <summary>
-    /// Checks a post's optional parts. Files are allowed in chats and gatherings, pinned notices and good deeds only in
-    /// chats.
+    /// Checks a post's optional parts. Only chats take pinned notices (<c>Until</c>, which must be a valid time) and
+    /// good deeds (<c>Good</c>). Files are allowed everywhere but on study items.
     /// </summary>
     public static bool AreValidExtras(string? room, PostRequest message) =>
         message is { File: null, Until: null, Good: false }
@@ -46,6 +46,7 @@ public static class RequestShape
         poll is { Options: { Length: <= 64 } options }
         && Shape.ClientId(poll.Id)
         && Enum.TryParse<Electorate>(poll.Electorate, ignoreCase: true, out var electorate)
+        // TryParse would also accept a number.
         && !char.IsAsciiDigit(poll.Electorate![0])
             ? new PollForm(
                 poll.Id,
@@ -66,5 +67,6 @@ public static class RequestShape
             _ => null,
         };
 
+    /// <summary>How a client wants sound: not at all, as base64 in text messages, or in binary messages.</summary>
     public static bool IsSoundForm(string? form) => form is null or "silent" or "text" or "binary";
 }
