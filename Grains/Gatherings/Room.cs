@@ -97,7 +97,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     /// <summary>Whether votes can be held now: in an open meeting of a kind that votes, or in a closed one that was held on paper and entered later.</summary>
     public bool TakesVotes =>
-        Info.Type.HoldsVotes() && (IsOpen || (Votes.Late && Terms.State == GatheringState.Closed));
+        Info.Type.HoldsVotes() && (IsOpen || (Votes.IsEnteredLate && Terms.State == GatheringState.Closed));
     public DateTimeOffset HeldAt => Terms.OpenedAt ?? Info.OpensAt;
 
     /// <summary>The end by the room's own clock. ClosesAt is in system time, which is ClockSet ahead.</summary>

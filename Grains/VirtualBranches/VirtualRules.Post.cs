@@ -22,7 +22,7 @@ internal sealed partial class VirtualRules
         : (AuthorizeLeader(row.Kind, actor) ?? ValidatePledge(pledgeVersion)) is { } refusal ? refusal
         : NewChanges(actor, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {actor.Member}")
             .Save(row, WithSecretaryActive(row) with { Secretary = actor.Member, Heir = null })
-            .PassPost(row, actor.Member, now)
+            .TransferLeaderOffice(row, actor.Member, now)
             .Sign(row, actor.Member, SignedText.Pledge, pledgeVersion, now);
 
     private Changes StandAsCandidate(Actor actor, long pledgeVersion)
@@ -155,7 +155,7 @@ internal sealed partial class VirtualRules
                 $"update virtual_election set closed_at = {now}, winner = {winner} where id = {election.Id} and closed_at is null"
             )
             .Then(SecretBoxes.KeepReceipts(tally, now))
-            .PassPost(row, winner, now);
+            .TransferLeaderOffice(row, winner, now);
 
         int VotesOf(string candidate) => tally.Counts[election.Places[candidate]];
     }

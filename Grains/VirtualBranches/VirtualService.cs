@@ -125,7 +125,7 @@ public sealed class VirtualService(
         }
 
         return changes
-            .PassPost(row, roster[0].Member, row.FoundedAt)
+            .TransferLeaderOffice(row, roster[0].Member, row.FoundedAt)
             .Sign(row, roster[0].Member, SignedText.Pledge, pledge, row.FoundedAt)
             .Writes;
     }

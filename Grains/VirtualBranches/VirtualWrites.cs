@@ -77,7 +77,7 @@ internal static class VirtualWrites
             );
 
     /// <summary>Ends the current leader's office (<c>row.Post</c>), and gives it to another member.</summary>
-    public static Changes PassPost(this Changes changes, VirtualBranchRow row, string to, DateTimeOffset at) =>
+    public static Changes TransferLeaderOffice(this Changes changes, VirtualBranchRow row, string to, DateTimeOffset at) =>
         changes
             .May(
                 $"update office set until = {at}, ended_at = {at} where node = {row.Node} and role = {row.Post} and ended_at is null"

@@ -74,7 +74,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             Assert.Equal((2, 0L), ((await FilesAsync()).Count, await CountAsync(closed)));
         }
 
-        hub.Clock.Advance(BadItems.Pause);
+        hub.Clock.Advance(BadItems.SkipDuration);
         await hub.TurnAsync(Closing);
         Assert.Equal((3, 1L), ((await FilesAsync()).Count, await CountAsync(closed)));
     }

@@ -111,10 +111,10 @@ public sealed class Moderation(IModeratedThread thread)
             return Done with { At = work.At };
         }
 
-        work.MembersToNotify.Add(thread.Posting.AuthorOf(hide.Seq)!);
+        work.ModeratedMembers.Add(thread.Posting.AuthorOf(hide.Seq)!);
         return WriteAudited(
             work,
-            CreateHiddenEntry(work, hide.Seq, hide.Actor.Member, reason, FlagsSettled.Hidden),
+            SettleAndCreateHiddenEntry(work, hide.Seq, hide.Actor.Member, reason, FlagsSettled.Hidden),
             MessageActions.Hide
         );
     }
@@ -129,7 +129,7 @@ public sealed class Moderation(IModeratedThread thread)
 
         if (!thread.Posting.IsHidden(back.Seq))
         {
-            thread.Write(work, CreateHiddenEntry(work, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
+            thread.Write(work, SettleAndCreateHiddenEntry(work, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
         }
 
         return thread.Posting.HiddenBy(back.Seq) == back.Actor.Member
@@ -248,7 +248,7 @@ public sealed class Moderation(IModeratedThread thread)
                 DecidedAt = work.At,
             }
         );
-        work.MembersToNotify.Add(appeal.Member);
+        work.ModeratedMembers.Add(appeal.Member);
         if (decide.Restore && thread.EarnedBy(decide.Seq) is { } earned)
         {
             // A source pays only once, so the points are granted again with the decision as their source. They count
@@ -283,7 +283,7 @@ public sealed class Moderation(IModeratedThread thread)
     }
 
     // Builds the entry that hides a message, settles its flags, and reverses any points that it earned.
-    public Entry CreateHiddenEntry(UnitOfWork work, long seq, string actorId, string reason, string outcome)
+    public Entry SettleAndCreateHiddenEntry(UnitOfWork work, long seq, string actorId, string reason, string outcome)
     {
         // Hiding settles an open report. Removal by the author leaves it open, and only deletes flags already decided.
         var isByAuthor = outcome == FlagsSettled.TakenBack;

@@ -16,13 +16,13 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
     /// SQL for the sequence number of the message that inbox row <c>i</c> is about, or null. The row's place is the
     /// room, and its event is "room/seq". This and the next two fragments serve the inbox's queries.
     /// </summary>
-    public static Sql Message =>
+    public static Sql MessageSeq =>
         $"case when i.event like i.place || '/%' then cast(substr(i.event, length(i.place) + 2) as bigint) end";
 
     /// <summary>
     /// True if the message behind inbox row <c>i</c> has been hidden or taken back. Nobody is notified about it then.
     /// </summary>
-    public static Sql IsHidden => LogQueries.IsGone($"i.place", Message);
+    public static Sql IsHidden => LogQueries.IsGone($"i.place", MessageSeq);
 
     /// <summary>A SQL condition: the member of the inbox row <c>i</c> belongs to the chat <c>c</c>.</summary>
     public static Sql TakesPart =>
@@ -41,7 +41,7 @@ public sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, st
                     and (n.id = {chatNode} or n.parent = {chatNode})))
             """;
         Sql ringAt = $"""
-            case when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {Message}
+            case when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {MessageSeq}
                 where i.member = {Member} and i.place = {gathering} and i.rang_at > {At.AddDays(-1)}
                 and x.author = {Author}) >= {MaxRings}
             then null else {At} end

@@ -7,7 +7,7 @@ namespace Grains.Gatherings;
 /// <param name="Excerpts">The start of each version of the text, latest last, as a reply may have quoted it.</param>
 /// <param name="Hidden">It is not shown now: an officer hid it, or its author removed it (IsTakenBack).</param>
 /// <param name="Restored">It was shown again after an appeal. This stays true, and it cannot be hidden again.</param>
-/// <param name="Edit">The sequence number of its latest edit, if any.</param>
+/// <param name="LastEditSeq">The sequence number of its latest edit, if any.</param>
 /// <param name="ToAll">If it mentions @everyone: whether everybody was notified, or why not.</param>
 public sealed record PostedMessage(
     string Author,
@@ -19,7 +19,7 @@ public sealed record PostedMessage(
     bool Question = false,
     string? HiddenBy = null,
     bool Restored = false,
-    long? Edit = null,
+    long? LastEditSeq = null,
     DateTimeOffset? HiddenAt = null,
     bool IsTakenBack = false,
     ToAll? ToAll = null

@@ -28,7 +28,7 @@ public sealed class PostingState(RoomOptions options)
     public bool IsRestored(long seq) => _posts.TryGetValue(seq, out var post) && post.Restored;
 
     /// <summary>The seq of the latest edit, or null if the message was never edited.</summary>
-    public long? EditOf(long seq) => _posts.TryGetValue(seq, out var post) ? post.Edit : null;
+    public long? EditOf(long seq) => _posts.TryGetValue(seq, out var post) ? post.LastEditSeq : null;
 
     public void Apply(Entry entry)
     {
@@ -79,7 +79,7 @@ public sealed class PostingState(RoomOptions options)
             && _posts.TryGetValue(edited, out var old)
         )
         {
-            _posts[edited] = old with { Excerpts = [.. old.Excerpts, Excerpt(text)], Edit = entry.Seq };
+            _posts[edited] = old with { Excerpts = [.. old.Excerpts, Excerpt(text)], LastEditSeq = entry.Seq };
         }
     }
 

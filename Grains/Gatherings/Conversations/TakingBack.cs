@@ -59,7 +59,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
             work.Add(SqlWrite.May(statement));
         }
 
-        var entry = moderation.CreateHiddenEntry(work, command.Seq, message.Author, reason: "", FlagsSettled.TakenBack);
+        var entry = moderation.SettleAndCreateHiddenEntry(work, command.Seq, message.Author, reason: "", FlagsSettled.TakenBack);
         log.Write(work, entry with { TakenBack = how });
         return Done with { Seq = entry.Seq, At = work.At };
     }
@@ -94,7 +94,7 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
         {
             // Cut the quote's JSON field out of the body of each reply.
             Sql eraseQuotes = $"""
-                update message set body = replace(body, {EntryBody.Field(new Quote(message.Name, excerpt))}, '')
+                update message set body = replace(body, {EntryBody.QuoteFragment(new Quote(message.Name, excerpt))}, '')
                 where gathering = {log.Id} and target = {seq} and kind = 'Message'
                 """;
             yield return eraseQuotes;

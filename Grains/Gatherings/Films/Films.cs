@@ -105,7 +105,7 @@ public sealed class Films(HubDatabase database, TimeProvider clock) : IFeature, 
         var isBegun = await database.WriteAsync(
             async (_, transaction) =>
                 await transaction.Execute(insert) == 1
-                && await transaction.Execute(CommandWrite.Made(gathering, now, id)) == 1,
+                && await transaction.Execute(CommandWrite.InsertCreation(gathering, now, id)) == 1,
             CancellationToken.None
         );
         return isBegun ? null

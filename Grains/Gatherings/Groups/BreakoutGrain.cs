@@ -133,7 +133,7 @@ internal sealed class BreakoutGrain(
     public async Task<GroupRoom?> Load(GroupRoom? discarded, bool takesFence, CancellationToken cancellation)
     {
         if (
-            await (takesFence ? breakouts.TakeOwnership(Id, cancellation) : breakouts.Running(Id)) is not { } row
+            await (takesFence ? breakouts.TakeOwnership(Id, cancellation) : breakouts.FindRunning(Id)) is not { } row
             || await gatherings.Find(row.Gathering, cancellation) is not { Info: var meeting }
         )
         {

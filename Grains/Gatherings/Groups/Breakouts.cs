@@ -41,7 +41,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
         ];
 
     /// <summary>One group's name, size and summary. Null unless it is a group of this gathering.</summary>
-    public async Task<GroupLine?> Line(string gathering, string id) =>
+    public async Task<GroupLine?> FindLine(string gathering, string id) =>
         await Read(id) is { } row && row.Gathering == gathering ? LineOf(row) : null;
 
     /// <summary>The running groups with their members, in order.</summary>
@@ -100,7 +100,7 @@ public sealed class Breakouts(HubDatabase database) : IFeature, IPersonalData
     internal Task<BreakoutRow?> Read(string id) =>
         database.First<BreakoutRow>($"select {Columns} from breakout where id = {id}");
 
-    internal Task<BreakoutRow?> Running(string id) =>
+    internal Task<BreakoutRow?> FindRunning(string id) =>
         database.First<BreakoutRow>($"select {Columns} from breakout where id = {id} and ended = 0");
 
     internal Task<IReadOnlyList<BreakoutRow>> GetAll(string gathering, long round) =>

@@ -3,7 +3,7 @@ namespace Grains.Gatherings;
 /// <summary>Decides who may reopen a meeting that has ended, and until when.</summary>
 public static class ReopenRules
 {
-    public static readonly TimeSpan Within = TimeSpan.FromMinutes(30);
+    public static readonly TimeSpan ReopenWindow = TimeSpan.FromMinutes(30);
 
     /// <summary>Returns null if the actor may reopen the meeting now, or else the refusal.</summary>
     /// <param name="isEnteredLate">Whether the meeting was held without Hub and recorded afterwards.</param>
@@ -28,5 +28,5 @@ public static class ReopenRules
     /// Returns the deadline for reopening, by the system clock. ClosedAt is by the room's own clock, which ignores any
     /// setting of the system clock during the meeting. ClockSet is how far the system clock is ahead of it.
     /// </summary>
-    public static DateTimeOffset? Until(GatheringTerms terms) => terms.ClosedAt + terms.ClockSet + Within;
+    public static DateTimeOffset? Until(GatheringTerms terms) => terms.ClosedAt + terms.ClockSet + ReopenWindow;
 }

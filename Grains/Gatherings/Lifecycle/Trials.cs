@@ -39,7 +39,7 @@ public static class Trials
             ),
             // The attempts to reach the members' phones, and the record of who sent the summons.
             SqlWrite.May(DueLines.Forget(id, RosterMembers(id))),
-            SqlWrite.May(CommandWrite.ForgetMade(SummonerOf(id), id)),
+            SqlWrite.May(CommandWrite.DeleteCreation(SummonerOf(id), id)),
             SqlWrite.May($"delete from attendance_mark where gathering = {id}"),
             SqlWrite.May($"delete from reaction where gathering = {id}"),
             SqlWrite.May($"delete from ballot where gathering = {id}"),

@@ -61,7 +61,7 @@ public sealed record EntryBody(
     /// Returns the JSON fragment that stores the quote in a reply's body, with a leading comma. SQL cuts it out of the
     /// replies when the quoted message is removed.
     /// </summary>
-    public static string Field(Quote quote) =>
+    public static string QuoteFragment(Quote quote) =>
         $",\"quote\":{JsonSerializer.Serialize(quote, StoredJson.Compact.Quote)}";
 
     public static EntryBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.EntryBody)!;

@@ -12,7 +12,7 @@ public static class LogPrivacy
     public const string Blank = """{"authorName":"","text":""}""";
 
     /// <summary>True if the gathering <c>g</c> is a criticism meeting.</summary>
-    public static Sql IsLife => $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
+    public static Sql IsCriticismMeeting => $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
 
     /// <summary>
     /// True unless the gathering <c>g</c> is a criticism meeting that the member may not read. Only those who were in
@@ -22,7 +22,7 @@ public static class LogPrivacy
     /// </summary>
     public static Sql IsReadableBy(string member) =>
         $"""
-            (not {IsLife} or exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}
+            (not {IsCriticismMeeting} or exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = {member}
                 and {IdentityLock.IsInSameHands(member, InsideSince)} and not {IdentityLock.AwaitsConfirmation(
                 $"a.member"
             )}))

@@ -36,7 +36,7 @@ public sealed class LapsedPlaces(HubDatabase database) : IFeature
         }
 
         Sql secretaries =
-            $"select o.member from office o where o.role in ('Secretary', 'Deputy') and {Rosters.Held($"{work.At}")}";
+            $"select o.member from office o where o.role in ('Secretary', 'Deputy') and {Rosters.IsOfficeHeldAt($"{work.At}")}";
         Sql stillEntitled =
             info.Type == GatheringType.Secretaries ? secretaries : Rosters.Invited(info with { OpensAt = work.At });
         work.Add(

@@ -88,7 +88,7 @@ public static class Rosters
     public static Sql IsGap(GatheringInfo info) =>
         $"""
             n.id <> {info.Node} and n.kind in ('Committee', 'GeneralBranch', 'Branch', 'JointBranch') and ({Delegate(
-                Held($"{info.OpensAt}")
+                IsOfficeHeldAt($"{info.OpensAt}")
             )}) is null
             """;
 
@@ -105,7 +105,7 @@ public static class Rosters
                     select 1 from office held join gathering_unit u on u.gathering = g.id and u.node = held.node
                         join node n on n.id = held.node
                     where held.member = m.id and n.id <> g.node and n.kind <> 'Group'
-                    and m.id = ({Delegate(Held($"g.opens_at"))}))
+                    and m.id = ({Delegate(IsOfficeHeldAt($"g.opens_at"))}))
                 then case when g.type = 'Secretaries' then 1 else 0 end
                 when g.frozen = 0 and exists (
                     select 1 from membership s join gathering_unit u on u.gathering = g.id and u.node = s.node
@@ -124,7 +124,7 @@ public static class Rosters
         $"{CommitteePost} and substr(o.node, 1, 2) = 'b-' and substr(h.path, 1, length({path})) <> {path}";
 
     /// <summary>Whether the post <c>o</c> is still held at that moment.</summary>
-    public static Sql Held(Sql at) => $"o.ended_at is null and (o.until is null or o.until > {at})";
+    public static Sql IsOfficeHeldAt(Sql at) => $"o.ended_at is null and (o.until is null or o.until > {at})";
 
     /// <summary>Who represents the unit <c>n</c>: its secretary, or else its longest-serving deputy.</summary>
     private static Sql Delegate(Sql held) =>
@@ -154,7 +154,7 @@ public static class Rosters
         {
             _ when info.Activity is not null => ActivityRoster.Ties(info),
             var type when type.IsCommittee() => Committee(info),
-            var type when type.SpansUnits() => DelegatesAndSeats(info, Delegate(Held($"{info.OpensAt}"))),
+            var type when type.SpansUnits() => DelegatesAndSeats(info, Delegate(IsOfficeHeldAt($"{info.OpensAt}"))),
             _ => Members(info),
         };
 
@@ -168,7 +168,7 @@ public static class Rosters
                 m.category, m.relation, 1 as expected,
                 {VotesAtHome} as eligible, 0 as granted, 0 as tie
             from office o join member m on m.id = o.member join node h on h.id = m.node
-            where o.node = {info.Node} and {CommitteePost} and {Held($"{info.OpensAt}")}
+            where o.node = {info.Node} and {CommitteePost} and {IsOfficeHeldAt($"{info.OpensAt}")}
             """;
 
     private static Sql DelegatesAndSeats(GatheringInfo info, Sql delegateOfUnit) =>
@@ -213,7 +213,7 @@ public static class Rosters
             select m.id, m.name, {UnitOf(info, $"h")}, m.category,
                 m.relation, 0 as expected, 0 as eligible, 0 as granted, 3 as tie
             from office o join member m on m.id = o.member join node h on h.id = m.node
-            where o.node = {info.Node} and {SentIn($"{info.NodePath}")} and {Held($"{info.OpensAt}")}
+            where o.node = {info.Node} and {SentIn($"{info.NodePath}")} and {IsOfficeHeldAt($"{info.OpensAt}")}
             """;
 
     private static Sql PastCommittee(GatheringInfo info)

@@ -27,11 +27,11 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
     /// Whether the opinion has fewer than its ten judgments. Seen counts judgments plus skips, and is capped so that an
     /// opinion which nobody can judge is not dealt for ever.
     /// </summary>
-    public static bool IsUnread(OpinionCard card) =>
+    public static bool LacksJudgments(OpinionCard card) =>
         card.Judged < RoundLimits.TargetJudgments && card.Seen < 2 * RoundLimits.TargetJudgments;
 
     /// <summary>The least judged of the opinions that have fewer than ten judgments. Null if none is left.</summary>
-    public OpinionCard? PickUnread(RoundParticipant participant, DateTimeOffset now)
+    public OpinionCard? PickLeastJudged(RoundParticipant participant, DateTimeOffset now)
     {
         var (chosen, fewest, ties) = ((OpinionCard?)null, RoundLimits.TargetJudgments, 0);
         for (var i = 0; i < cards.Count; i++)
@@ -42,7 +42,7 @@ internal sealed class OpinionDealer(IReadOnlyList<OpinionCard> cards, Random ran
             if (
                 expected > fewest
                 || expected >= RoundLimits.TargetJudgments
-                || !IsUnread(card)
+                || !LacksJudgments(card)
                 || !participant.MayJudge(card)
             )
             {

@@ -40,8 +40,8 @@ public sealed class OpinionRounds(Room room)
     public void Load(StoredRounds stored)
     {
         _rounds.AddRange(stored.Rounds);
-        _unacknowledged = stored.Unanswered;
-        _play = stored.Box is null ? null : new RoundPlay(room.Id, Running!.Number, stored.Box, Random.Shared);
+        _unacknowledged = stored.Unacknowledged;
+        _play = stored.Secrets is null ? null : new RoundPlay(room.Id, Running!.Number, stored.Secrets, Random.Shared);
     }
 
     /// <summary>
@@ -276,7 +276,7 @@ public sealed class OpinionRounds(Room room)
         var rows = new OpinionRows(room.Id, round.Number);
         if (_play is null)
         {
-            work.Add(rows.WithoutOrder());
+            work.Add(rows.MarkUnranked());
         }
         else
         {

@@ -95,7 +95,7 @@ public sealed class OpinionRows(string gathering, int round)
         );
 
     /// <summary>Marks all opinions as unranked, for a round whose judgments were lost.</summary>
-    public SqlWrite WithoutOrder() => SqlWrite.May($"update opinion set standing = 0 where {InRound}");
+    public SqlWrite MarkUnranked() => SqlWrite.May($"update opinion set standing = 0 where {InRound}");
 
     /// <summary>
     /// Erases the order of writing. It gives all opinions one batch number, and has their rows reinserted so that their

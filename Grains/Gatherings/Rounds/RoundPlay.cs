@@ -267,7 +267,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
         participant.SetDealt(
             judged >= RoundLimits.TargetJudgments
                 ? null
-                : _dealer.PickUnread(participant, now) ?? (holdsBack ? null : _dealer.PickPromising(participant))
+                : _dealer.PickLeastJudged(participant, now) ?? (holdsBack ? null : _dealer.PickPromising(participant))
         );
         participant.Dealt?.DealtAt = now;
         return null;
@@ -297,7 +297,7 @@ internal sealed class RoundPlay(string gathering, int round, RoundSecrets secret
             if (participant.MayJudge(card))
             {
                 left++;
-                unread += OpinionDealer.IsUnread(card) ? 1 : 0;
+                unread += OpinionDealer.LacksJudgments(card) ? 1 : 0;
             }
         }
 

@@ -1,12 +1,12 @@
 namespace Grains.Gatherings;
 
 /// <summary>The rounds of a gathering as they are stored.</summary>
-/// <param name="Box">The secret state of the running round. Null if none runs, or if it cannot be decrypted.</param>
-/// <param name="Unanswered">
+/// <param name="Secrets">The secret state of the running round. Null if none runs, or if it cannot be decrypted.</param>
+/// <param name="Unacknowledged">
 /// Opinions whose rows were committed although the secret state was not kept. Their authors never got an
 /// acknowledgement, so the room deletes them.
 /// </param>
-public sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundSecrets? Box, string[] Unanswered);
+public sealed record StoredRounds(IReadOnlyList<RoundRow> Rounds, RoundSecrets? Secrets, string[] Unacknowledged);
 
 /// <summary>
 /// The current revision of the rounds, and the opinions that officers have hidden through the HTTP API.

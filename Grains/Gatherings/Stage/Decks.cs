@@ -92,7 +92,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
         var isBegun = await database.WriteAsync(
             async (_, transaction) =>
                 await transaction.Execute(insert) == 1
-                && await transaction.Execute(CommandWrite.Made(gathering, clock.Now(), id)) == 1,
+                && await transaction.Execute(CommandWrite.InsertCreation(gathering, clock.Now(), id)) == 1,
             CancellationToken.None
         );
         return isBegun ? null
@@ -146,7 +146,7 @@ public sealed class Decks(HubDatabase database, TimeProvider clock) : IFeature, 
     {
         Sql slides = $"delete from slide where deck in (select id from deck where gathering = {gathering})";
         Sql decks = $"delete from deck where gathering = {gathering}";
-        return [slides, decks, CommandWrite.ForgetMadeIn(gathering)];
+        return [slides, decks, CommandWrite.DeleteCreationsIn(gathering)];
     }
 
     private Task<int> DeletePages(string deck, Sql then) =>

@@ -270,11 +270,11 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                 or (g.frozen = 0 and {IsCommitteeMeeting} and exists (
                     select 1 from office o
                     where o.member = {member} and o.node = g.node and {Rosters.CommitteePost}
-                    and {Rosters.Held($"g.opens_at")}))
+                    and {Rosters.IsOfficeHeldAt($"g.opens_at")}))
                 or (g.frozen = 0 and not ({InvitesByList}) and exists (
                     select 1 from office o join member m on m.id = o.member join node h on h.id = m.node
                     where o.member = {member} and o.node = g.node and {Rosters.SentIn($"g.node_path")}
-                    and {Rosters.Held($"g.opens_at")}))
+                    and {Rosters.IsOfficeHeldAt($"g.opens_at")}))
                 or (g.frozen = 0 and not ({IsCommitteeMeeting} or {InvitesByList}) and exists (
                     select 1 from member m join node n on n.id = m.node
                     where m.id = {member} and n.dissolved_at is null

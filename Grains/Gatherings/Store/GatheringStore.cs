@@ -20,7 +20,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     public Task<bool> Create(GatheringInfo info, GatheringTerms terms, string epoch, CancellationToken cancellation)
     {
         // Records who sent the summons, like any other command.
-        var commandRecord = CommandWrite.Made(info.Summoner, info.SummonedAt, info.Id);
+        var commandRecord = CommandWrite.InsertCreation(info.Summoner, info.SummonedAt, info.Id);
         return database.WriteAsync(
             async (_, transaction) =>
             {
@@ -38,7 +38,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                 // A meeting that counts for an earlier year queues a recount of the branch's duties.
                 if (created && info.EarlierYear() is not null)
                 {
-                    await transaction.Execute(DutyTouch.Row(info.Id, null, DutyTouch.GatheringTurn));
+                    await transaction.Execute(DutyTouch.Row(info.Id, null, DutyTouch.GatheringPriority));
                 }
 
                 return created;

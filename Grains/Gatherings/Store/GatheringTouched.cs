@@ -9,5 +9,5 @@ namespace Grains.Gatherings;
 /// </summary>
 public sealed record GatheringTouched : IRoomWrite
 {
-    RowWrite IRoomWrite.Row(string gathering) => Sql.May(DutyTouch.Row(gathering, null, DutyTouch.GatheringTurn));
+    RowWrite IRoomWrite.Row(string gathering) => Sql.May(DutyTouch.Row(gathering, null, DutyTouch.GatheringPriority));
 }

@@ -104,7 +104,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     );
 
     /// <summary>Whether the room is the comment thread of a study item.</summary>
-    public bool BelowItem { get; init; }
+    public bool IsStudyThread { get; init; }
     public IReadOnlyList<Entry> Entries { get; init; } = [];
     public IReadOnlyList<AttendanceMark> Marks { get; init; } = [];
     public IReadOnlyList<ReactionWrite> Reactions { get; init; } = [];
@@ -132,7 +132,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     public override string Sequence => Gathering;
 
     /// <summary>Whether the journal may delay the batch briefly, to share a transaction with others.</summary>
-    public override bool CanWait => BelowItem || RoomId.IsChat(Gathering) || AreFewArrivals;
+    public override bool CanWait => IsStudyThread || RoomId.IsChat(Gathering) || AreFewArrivals;
 
     /// <summary>How many people wait for the batch. Each attendance mark is one person coming or going.</summary>
     public override int Callers => Math.Max(1, Marks.Count);
@@ -146,7 +146,7 @@ public sealed record GatheringWrites(string Gathering, long Fence, long Head, Da
     private RowStatement AdvanceHead =>
         Gathering switch
         {
-            _ when BelowItem => AdvanceThread,
+            _ when IsStudyThread => AdvanceThread,
             _ when RoomId.IsChat(Gathering) => AdvanceChat,
             _ when RoomId.IsGroup(Gathering) => AdvanceGroup,
             _ => AdvanceGathering,

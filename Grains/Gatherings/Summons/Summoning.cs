@@ -231,7 +231,7 @@ public sealed class Summoning(
         var holders = await database.Query<string>(
             $"""
             select distinct o.member from office o
-            where o.node = {node} and {Rosters.CommitteePost} and {Rosters.Held($"{clock.Now()}")}
+            where o.node = {node} and {Rosters.CommitteePost} and {Rosters.IsOfficeHeldAt($"{clock.Now()}")}
             """
         );
         return

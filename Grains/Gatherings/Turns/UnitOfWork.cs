@@ -43,7 +43,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
     public List<(string Kind, string[]? Only)> News { get; } = [];
 
     /// <summary>The members whose message was hidden or whose appeal was decided. They are notified.</summary>
-    public HashSet<string> MembersToNotify { get; } = [];
+    public HashSet<string> ModeratedMembers { get; } = [];
 
     /// <summary>The breakout groups to refresh after the commit. It is null in nearly every turn.</summary>
     public HashSet<string>? ChangedGroups { get; set; }
@@ -62,7 +62,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
             + _marks.Count
             + _reactions.Count
             + _awards.Count
-            + MembersToNotify.Count
+            + ModeratedMembers.Count
             + _audit.Count
             + _ballots.Count
             + _tallyFactories.Count
@@ -132,16 +132,16 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
         Earnings.Pay(grains, _awards);
         foreach (var (changes, _) in _changes)
         {
-            changes.Notify(grains);
+            changes.SendNotices(grains);
         }
 
         // Most turns have nobody to notify, so skip the loops below. Moving people always adds a write too.
-        if (MembersToNotify.Count + _writes.Count == 0)
+        if (ModeratedMembers.Count + _writes.Count == 0)
         {
             return;
         }
 
-        foreach (var member in MembersToNotify)
+        foreach (var member in ModeratedMembers)
         {
             grains.Notify(member, new Notice(NoticeKinds.Moderation, gathering));
         }
@@ -205,7 +205,7 @@ public sealed class UnitOfWork(string gathering, long fence, long head, DateTime
             OtherWrites =
             [
                 .. _writes,
-                .. MembersToNotify
+                .. ModeratedMembers
                     .Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
                     .Select(member => SqlWrite.May(new Notification(member, Urgency.Soon, at).Line)),
                 .. Terms is null ? [] : new IRoomWrite[] { Terms },

@@ -47,7 +47,7 @@ public sealed class Microphones(IMicrophoneHost host, IConversationHost people, 
             : open.Resume ? State.ValidateResume(member, open.Tap)
             : host.AuthorizeNew(open.Actor);
         // If all places are taken, this closes a microphone that is silent or of lower precedence.
-        if (refusal is not null || !State.TryMakeRoom(open.Actor, host.PrecedenceOf, work.At))
+        if (refusal is not null || !State.TryFreePlace(open.Actor, host.PrecedenceOf, work.At))
         {
             return Refuse(refusal ?? VoiceRefusals.AllInUse);
         }

@@ -76,7 +76,7 @@ public sealed class MicrophonesState(long fence)
     /// <summary>
     /// Where all places are taken, closes a silent microphone, or else one of lower precedence. False if there is neither.
     /// </summary>
-    public bool TryMakeRoom(Actor speaker, Func<Actor, Precedence> precedenceOf, DateTimeOffset now)
+    public bool TryFreePlace(Actor speaker, Func<Actor, Precedence> precedenceOf, DateTimeOffset now)
     {
         if (_open.Count(held => held.Owner.Member != speaker.Member) < VoiceLimits.MaxMicrophones)
         {

@@ -63,7 +63,7 @@ public sealed class VoteAccess(Room room)
             room.Votes.All,
             counts,
             room.TakesVotes,
-            Late: room.Votes.Late, // Held on paper and entered later.
+            Late: room.Votes.IsEnteredLate, // Held on paper and entered later.
             quorums,
             chair,
             whyNot,

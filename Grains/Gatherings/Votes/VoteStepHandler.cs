@@ -63,7 +63,7 @@ internal sealed class VoteStepHandler(
         );
 
     private async Task<VoteMethod[]> Methods(Room room, DateTimeOffset now) =>
-        room.Votes.Late ? [VoteMethod.Paper]
+        room.Votes.IsEnteredLate ? [VoteMethod.Paper]
         : await phones.Allows(room.Info.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()
         : [VoteMethod.Open, VoteMethod.Paper];
 
@@ -100,7 +100,7 @@ internal sealed class VoteStepHandler(
                 absent,
                 "scrutineers"
             ),
-            not VoteMethod.Paper when room.Votes.Late => VoteRefusals.OnPaper,
+            not VoteMethod.Paper when room.Votes.IsEnteredLate => VoteRefusals.OnPaper,
             VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
             VoteMethod.Phone when !await phones.Allows(room.Info.Node, calendar.DateOf(work.At)) => VoteRefusals.Phones,
             _ => new Voting(room, work).Open(actor, request, motion),
@@ -109,7 +109,7 @@ internal sealed class VoteStepHandler(
         {
             // Record who sent the command that created this vote.
             work.Add(
-                new Changes().May(CommandWrite.Made(actor.Member, work.At, room.Info.Id, request.Id)),
+                new Changes().May(CommandWrite.InsertCreation(actor.Member, work.At, room.Info.Id, request.Id)),
                 actor.Member
             );
         }
@@ -299,7 +299,7 @@ internal sealed class VoteStepHandler(
             room.Info,
             now,
             calendar.DateOf(room.HeldAt),
-            room.Votes.Late,
+            room.Votes.IsEnteredLate,
             room.Votes.Policy,
             [.. room.Attendance.People.Select(static who => who.Line).OfType<RosterLine>()],
             room.Votes.All

@@ -21,7 +21,7 @@ public sealed class VotesState(AttendanceState attendance)
     public MeetingPolicy Policy { get; set; } = new();
 
     /// <summary>The meeting was held on paper and entered later.</summary>
-    public bool Late { get; set; }
+    public bool IsEnteredLate { get; set; }
 
     /// <summary>Members who have lost their vote since the meeting opened.</summary>
     public HashSet<string> Lost { get; } = [];
@@ -46,7 +46,7 @@ public sealed class VotesState(AttendanceState attendance)
     /// also one that dropped a moment ago.
     /// </summary>
     public bool IsPresent(Attendee who, VoteMethod method) =>
-        Late ? who.FirstIn is not null : who.OnSite || ((who.Connected || who.IsInGrace) && method != VoteMethod.Paper);
+        IsEnteredLate ? who.FirstIn is not null : who.OnSite || ((who.Connected || who.IsInGrace) && method != VoteMethod.Paper);
 
     /// <summary>
     /// The live counts. They go out with every update to the room, so this only looks at those who have come or gone
@@ -54,7 +54,7 @@ public sealed class VotesState(AttendanceState attendance)
     /// </summary>
     public VotingCounts Count()
     {
-        foreach (var who in _uncounted.Take((Lost.Count, _excluded.Count, Late)))
+        foreach (var who in _uncounted.Take((Lost.Count, _excluded.Count, IsEnteredLate)))
         {
             var counts = IsOfBase(who);
             SetMembership(_voters, who, counts);
@@ -113,7 +113,7 @@ public sealed class VotesState(AttendanceState attendance)
         var ballots = polls.Ballots.ToLookup(static ballot => ballot.Poll);
         // A seal is the decrypted state of a secret vote. Whoever cast a named ballot has evidently come.
         var seals = polls.Counts.ToDictionary(static count => count.Poll, static count => count.Counts);
-        Late = rows.Late;
+        IsEnteredLate = rows.Late;
         foreach (var box in rows.Boxes)
         {
             box.Load(ballots[box.Key], seals.GetValueOrDefault(box.Key));

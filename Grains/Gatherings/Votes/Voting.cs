@@ -184,7 +184,7 @@ public sealed class Voting(Room room, UnitOfWork work)
         room.Log.Write(work, new Entry(work.NextSeq, EntryKind.Vote, work.At) { Vote = box.Vote });
         work.Add(box.Row(work.At));
         Audit(box, actorId, action);
-        if (Votes.Late)
+        if (Votes.IsEnteredLate)
         {
             Notify(vote, ring: action == VoteActions.Open);
         }

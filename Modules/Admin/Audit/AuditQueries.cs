@@ -57,7 +57,7 @@ internal sealed class AuditQueries(HubDatabase database, IEnumerable<IAuditSourc
 
     private Sql ActorName => Sql.FirstOf(sources.Select(static source => source.ActorName));
 
-    private Sql ViewerName => Sql.FirstOf(sources.Select(static source => source.ViewerName));
+    private Sql ViewerName => Sql.FirstOf(sources.Select(static source => source.ActorNameShownToSubject));
 
     private Sql SubjectName => Sql.FirstOf(sources.Select(static source => source.SubjectName));
 

@@ -40,7 +40,7 @@ internal sealed class BackfillBatches(
 
         return batch.State == BackfillState.Waiting
             ? await entries.Withdraw(actor, batch, request.RequestId, reason)
-            : await commands.Around(actor.Member, request.RequestId, $"withdraw {id}", () =>
+            : await commands.RunRepeatable(actor.Member, request.RequestId, $"withdraw {id}", () =>
                 Each(
                     id,
                     static it => !it.Voided,

@@ -145,7 +145,7 @@ internal sealed class BackfillEntries(
             && await database.First<long>(
                 $"""
                 select count(*) from office o where o.node in {above}
-                    and o.role in ('Secretary', 'Deputy', 'Organisation') and {Rosters.Held($"{now}")}
+                    and o.role in ('Secretary', 'Deputy', 'Organisation') and {Rosters.IsOfficeHeldAt($"{now}")}
                 """
             ) > 0;
     }

@@ -61,7 +61,7 @@ public sealed class UnreadChats(HubDatabase database, ChatQueries chats, LogQuer
     {
         Sql called = $"""
             gathering = {chat.Id} and seq > {read} and at >= {chat.Since} and seq in (
-                select {PersonalCall.Message} from inbox i
+                select {PersonalCall.MessageSeq} from inbox i
                 where i.member = {member} and i.place = {chat.Id} and not {PersonalCall.IsHidden})
             order by seq limit {MaxCount}
             """;

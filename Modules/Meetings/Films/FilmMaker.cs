@@ -57,7 +57,7 @@ internal sealed class FilmMaker(
         if (await films.Find(caller.Id, id) is { } known && known.Failure(clock.Now()) is null)
         {
             SentContent.Include(await SHA256.HashDataAsync(file, cancellation));
-            if (await commands.FindAndCompare(caller.Id, CommandWrite.Making(id)) is null)
+            if (await commands.FindAndCompare(caller.Id, CommandWrite.CreationId(id)) is null)
             {
                 SentContent.Note(Repeat.Unknown);
             }

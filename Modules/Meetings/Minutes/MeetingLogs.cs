@@ -78,7 +78,7 @@ public sealed class MeetingLogs(
 
     private static Sql LifeLogExpired(DateTimeOffset now) =>
         $"""
-            ({MayErase} and {LogPrivacy.IsLife} and exists (select 1 from minutes m where m.gathering = g.id
+            ({MayErase} and {LogPrivacy.IsCriticismMeeting} and exists (select 1 from minutes m where m.gathering = g.id
                 and m.signed_at <= {now - LifeLogKept} and {ClockGuard.IsTrulyBefore(
                 $"m.signed_at",
                 now - LifeLogKept
@@ -86,7 +86,7 @@ public sealed class MeetingLogs(
             """;
 
     internal static Sql LifeLogIsOld(DateTimeOffset now) =>
-        $"({LogPrivacy.IsLife} and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at <= {now - LifeLogKept}))";
+        $"({LogPrivacy.IsCriticismMeeting} and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at <= {now - LifeLogKept}))";
 
     // The rows stay without their content, because a log has no gaps. The new fence stops a room that still has the text in memory.
     private static Changes Erase(string id, DateTimeOffset now)

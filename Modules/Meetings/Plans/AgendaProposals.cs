@@ -87,13 +87,13 @@ internal sealed class AgendaProposals(
         if (proposal.State != ProposalState.Open)
         {
             return request.Accept == (proposal.State == ProposalState.Accepted)
-                ? await commands.DoneBefore(actor.Member, request.RequestId)
+                ? await commands.NoteRetry(actor.Member, request.RequestId)
                 : PlanRefusals.ProposalDecided;
         }
 
         var refusal = await (
             request.Accept
-                ? commands.Around(actor.Member, request.RequestId, $"accept {id}", () =>
+                ? commands.RunRepeatable(actor.Member, request.RequestId, $"accept {id}", () =>
                     service.Submit(info.Id, new AcceptProposal(actor, id, proposal.Title))
                 )
                 : Decline(actor, proposal, request)

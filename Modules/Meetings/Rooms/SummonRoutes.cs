@@ -161,7 +161,7 @@ internal sealed partial class SummonRoutes : IRoutes
             return refused;
         }
 
-        var answer = await commands.RunOnceInGrain(acting.Actor.Member, CommandWrite.Making(info.Id), () =>
+        var answer = await commands.RunOnceInGrain(acting.Actor.Member, CommandWrite.CreationId(info.Id), () =>
             grains.GetGrain<IGatheringGrain>(info.Id).Summon(acting, info, TimeSpan.FromMinutes(minutes), plan)
         );
         return answer is { Refusal: null, Gathering: { } brief }

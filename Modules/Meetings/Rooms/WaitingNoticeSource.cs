@@ -66,7 +66,7 @@ internal sealed class WaitingNoticeSource(
                         end as title, g.opens_at, g.summoned_at, coalesce({Variants(member)}) as variant,
                         m.body, case when t.author = i.member then 1 else 0 end as answers
                     from inbox i
-                    left join message m on m.gathering = i.place and m.seq = {PersonalCall.Message}
+                    left join message m on m.gathering = i.place and m.seq = {PersonalCall.MessageSeq}
                         and m.kind = 'Message'
                     left join message t on t.gathering = m.gathering and t.seq = m.target
                     left join gathering g on g.id = i.place

@@ -89,7 +89,7 @@ internal sealed class DeckMaker(
 
     public async Task<(Refusal?, DeckView?)> FromGroup(StageCaller caller, string id, string group) =>
         !caller.MayChair ? (AgendaRefusals.ChairOnly, null)
-        : await breakouts.Line(caller.Id, group) is not { } line ? (CommonRefusals.NotFound, null)
+        : await breakouts.FindLine(caller.Id, group) is not { } line ? (CommonRefusals.NotFound, null)
         : line.Summary is null ? (GroupRefusals.NoSummary, null)
         : await FromText(caller, id, $"{line.Name}的小结", line.Summary);
 
@@ -139,7 +139,7 @@ internal sealed class DeckMaker(
                 return (refusal, null);
             }
         }
-        else if (await commands.FindAndCompare(caller.Id, CommandWrite.Making(id)) is null)
+        else if (await commands.FindAndCompare(caller.Id, CommandWrite.CreationId(id)) is null)
         {
             SentContent.Note(Repeat.Unknown);
         }

@@ -70,7 +70,7 @@ public sealed class TalkQueries(HubDatabase database, LogQueries log) : IFeature
             gathering = {room} and kind = 'Message' and seq < {before} and seq in (
                 {own}
                 union select seq from message where gathering = {room} and target in ({own})
-                union select x.seq from inbox i join message x on x.gathering = i.place and x.seq = {PersonalCall.Message}
+                union select x.seq from inbox i join message x on x.gathering = i.place and x.seq = {PersonalCall.MessageSeq}
                     where i.member = {member} and i.place = {room}
                         and (x.body not like '%"toAll":"Notified"%' or x.body like '%"called":%"' || {member} || '"%'))
             order by seq desc limit {count}

@@ -27,7 +27,7 @@ internal sealed class VoteRoutes : IRoutes
         api.MapLazyPost(
             "/gatherings/{id}/votes",
             (string id, VoteRequest request, VotingRoom room, Acting acting, CommandStore commands) =>
-                commands.RunOnceInGrain(acting.Actor.Member, CommandWrite.Making(id, request.Id), () =>
+                commands.RunOnceInGrain(acting.Actor.Member, CommandWrite.CreationId(id, request.Id), () =>
                     room.Conduct(acting, new OpenVote(request))
                 )
         );

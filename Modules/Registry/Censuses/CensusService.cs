@@ -151,7 +151,7 @@ public sealed class CensusService(
 
         if (await Find(request.Id) is { } there)
         {
-            await done.FindAndCompare(actor.Member, CommandWrite.Making(there.Id));
+            await done.FindAndCompare(actor.Member, CommandWrite.CreationId(there.Id));
             return there.OpenedBy == actor.Member && there.Node == node.Id && there.Title == title
                 ? null
                 : CommonRefusals.Conflict;
@@ -185,9 +185,9 @@ public sealed class CensusService(
         }
 
         var census = new Census(id, node.Id, node.Path, title, actor.Member, now.Ms(), request.ClosesAt, null);
-        if (!await Freeze(census, CommandWrite.Made(actor.Member, now, id)))
+        if (!await Freeze(census, CommandWrite.InsertCreation(actor.Member, now, id)))
         {
-            await done.FindAndCompare(actor.Member, CommandWrite.Making(id));
+            await done.FindAndCompare(actor.Member, CommandWrite.CreationId(id));
         }
 
         grains.GetGrain<IBranchGrain>(node.Id).QueueNotice(new Notice(Kind, id)).Ignore();

@@ -98,7 +98,7 @@ public sealed class Invitations(
                         new BeginTransfer(request.RequestId, transfer, target, "", TransferReason.Work, "", true, null)
                     )
                 : (await cases.Find(transfer))?.Member == actor.Member
-                    ? await commands.DoneBefore(actor.Member, request.RequestId)
+                    ? await commands.NoteRetry(actor.Member, request.RequestId)
                 : CommonRefusals.NotFound;
         }
 

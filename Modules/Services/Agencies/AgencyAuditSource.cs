@@ -4,5 +4,5 @@ internal sealed class AgencyAuditSource : IFeature, IAuditSource
 {
     public Sql ActorName => $"select name from agency_contact where id = a.actor";
 
-    public Sql ViewerName => ActorName;
+    public Sql ActorNameShownToSubject => ActorName;
 }

@@ -52,7 +52,7 @@ internal sealed class ReflectionsGrain(
     public UnitOfWork Begin(ReflectionThread state, string node) => state.Begin(clock.Now());
 
     public WriteBatch? Seal(ReflectionThread state, UnitOfWork work) =>
-        work.IsEmpty ? null : work.ToWrites() with { BelowItem = true };
+        work.IsEmpty ? null : work.ToWrites() with { IsStudyThread = true };
 
     public ValueTask Publish(ReflectionThread state, UnitOfWork work)
     {

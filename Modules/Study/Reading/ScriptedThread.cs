@@ -32,7 +32,7 @@ internal static class ScriptedThread
         ];
         var writes = new GatheringWrites(item, 1, 0, said[^1].At)
         {
-            BelowItem = true,
+            IsStudyThread = true,
             Entries =
             [
                 .. said.Select(

@@ -52,7 +52,7 @@ internal sealed class DutyUpdater(
     /// </summary>
     public async Task Settle(params string[] nodes)
     {
-        Sql gatherings = $"select id, subject, year from duty_touch where turn = {DutyTouch.GatheringTurn}";
+        Sql gatherings = $"select id, subject, year from duty_touch where turn = {DutyTouch.GatheringPriority}";
         Sql touched =
             $"select id, subject, year from duty_touch where subject in (select id from node where id in {nodes} union select node from ({BranchPeople.Parts(nodes)}) p)";
         Sql due =

@@ -53,7 +53,7 @@ internal sealed class YearPlanService(
     }
 
     public Task<Refusal?> Withdraw(Actor actor, NodeRow branch, WithdrawYearPlan request) =>
-        commands.Around(actor.Member, request.RequestId, $"withdraw-year-plan {branch.Id}", async () =>
+        commands.RunRepeatable(actor.Member, request.RequestId, $"withdraw-year-plan {branch.Id}", async () =>
         {
             if (Period.Parse($"{request.Year}") is null)
             {

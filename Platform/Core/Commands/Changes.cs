@@ -158,7 +158,7 @@ public sealed class Changes
     }
 
     /// <summary>Sends all queued notices. The runner calls it once the commit has succeeded.</summary>
-    public void Notify(IGrainFactory grains) => _notices.ForEach(notify => notify(grains));
+    public void SendNotices(IGrainFactory grains) => _notices.ForEach(notify => notify(grains));
 }
 
 /// <summary>A write that consists of one SQL statement.</summary>

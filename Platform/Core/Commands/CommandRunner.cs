@@ -58,7 +58,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             var changes = await decide(now);
             var refusal = await Commit(
                 member,
-                CommandWrite.Sent(member, request, now, subject, changes.Result),
+                CommandWrite.ForCurrentRequest(member, request, now, subject, changes.Result),
                 now,
                 changes
             );
@@ -83,7 +83,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// the work has succeeded, and a later retry then skips the work. An id that was used for another subject counts as
     /// no id.
     /// </summary>
-    public async Task<Refusal?> Around(string member, string? request, string subject, Func<Task<Refusal?>> work)
+    public async Task<Refusal?> RunRepeatable(string member, string? request, string subject, Func<Task<Refusal?>> work)
     {
         if (request is null || !RequestId.IsValid(request))
         {
@@ -108,7 +108,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// For a service that sees from its own data that a command was already done. It marks the request as a retry,
     /// compares it with the original if that is stored, and returns null for success.
     /// </summary>
-    public async Task<Refusal?> DoneBefore(string member, string? request)
+    public async Task<Refusal?> NoteRetry(string member, string? request)
     {
         if (!RequestId.IsValid(request) || await commands.FindAndCompare(member, request!) is null)
         {
@@ -166,7 +166,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             };
         }
 
-        changes.Notify(grains);
+        changes.SendNotices(grains);
         return null;
     }
 }

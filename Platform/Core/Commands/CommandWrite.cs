@@ -31,31 +31,31 @@ public sealed record CommandWrite(
     /// <summary>
     /// Creates the row for the current HTTP request, with a hash of its content that is keyed with the id.
     /// </summary>
-    public static CommandWrite Sent(string actor, string id, DateTimeOffset at, string subject, string result) =>
+    public static CommandWrite ForCurrentRequest(string actor, string id, DateTimeOffset at, string subject, string result) =>
         new(actor, id, at, subject, result, SentContent.Fingerprint(id));
 
     /// <summary>
     /// Returns a substitute request id for a creation, from those ids of the new objects that are valid.
     /// </summary>
-    public static string Making(params string?[] ids) => $"make {string.Join(' ', ids.Where(RequestId.IsValid))}";
+    public static string CreationId(params string?[] ids) => $"make {string.Join(' ', ids.Where(RequestId.IsValid))}";
 
     /// <summary>
     /// Returns the SQL that records a creation in its transaction. If the object is created again, as after a failed
     /// upload, retries are compared with the newer request.
     /// </summary>
-    public static Sql Made(string actor, DateTimeOffset at, params string[] ids) =>
+    public static Sql InsertCreation(string actor, DateTimeOffset at, params string[] ids) =>
         $"""
-            {Sent(actor, Making(ids), at, "make", "").Insert}
+            {ForCurrentRequest(actor, CreationId(ids), at, "make", "").Insert}
             on conflict (actor, id) do update set fingerprint = excluded.fingerprint
             """;
 
     /// <summary>Deletes that record, for an object that must leave no trace of who created it.</summary>
-    public static Sql ForgetMade(Sql actor, string id) =>
-        $"delete from command where actor = ({actor}) and id = {Making(id)}";
+    public static Sql DeleteCreation(Sql actor, string id) =>
+        $"delete from command where actor = ({actor}) and id = {CreationId(id)}";
 
     /// <summary>
     /// Returns the SQL that deletes the records of the slides and films that were uploaded for a gathering. They are
     /// stored with the gathering as their actor, so that they name no person.
     /// </summary>
-    public static Sql ForgetMadeIn(string gathering) => $"delete from command where actor = {gathering}";
+    public static Sql DeleteCreationsIn(string gathering) => $"delete from command where actor = {gathering}";
 }

@@ -7,14 +7,14 @@ namespace Platform.Core;
 /// </summary>
 public static class DutyTouch
 {
-    public const int GatheringTurn = 0;
+    public const int GatheringPriority = 0;
     private const int NodePriority = 1;
     private const int BulkPriority = 2;
     private const int MaxNodesBeforeBulk = 4;
 
     /// <summary>Call this when the gathering's attendance, kind or signature has changed.</summary>
     public static Changes TouchGathering(this Changes changes, string gathering) =>
-        changes.May(Row(gathering, null, GatheringTurn));
+        changes.May(Row(gathering, null, GatheringPriority));
 
     /// <summary>Call this when other evidence for a duty of this branch or group has changed.</summary>
     /// <param name="year">The earliest year that the change may affect, or null for the current year.</param>

@@ -11,7 +11,7 @@ public interface IAuditSource
     Sql? ActorName => null;
 
     /// <summary>Like <see cref="ActorName"/>, but the name that is shown to the member whose data was viewed.</summary>
-    Sql? ViewerName => null;
+    Sql? ActorNameShownToSubject => null;
 
     /// <summary>Selects the name of what the entry is about.</summary>
     Sql? SubjectName => null;

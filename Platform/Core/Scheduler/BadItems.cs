@@ -14,7 +14,7 @@ public sealed class BadItems(TimeProvider clock)
     public static readonly TimeSpan RetriedWithin = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a failed item is skipped. It is well within <see cref="RetriedWithin"/>.</summary>
-    internal static readonly TimeSpan Pause = TimeSpan.FromSeconds(30);
+    internal static readonly TimeSpan SkipDuration = TimeSpan.FromSeconds(30);
 
     /// <summary>When this many fail, the cause is not in the items.</summary>
     private const int MaxSkipped = 1_000;
@@ -25,7 +25,7 @@ public sealed class BadItems(TimeProvider clock)
     public string[] GetSkipped()
     {
         var now = clock.Now();
-        foreach (var expired in _failedAt.Where(it => (now - it.Value).Duration() >= Pause))
+        foreach (var expired in _failedAt.Where(it => (now - it.Value).Duration() >= SkipDuration))
         {
             _failedAt.TryRemove(expired);
         }

@@ -64,7 +64,7 @@ internal sealed partial class JobRunner(IJob job, RestoreHold hold, TimeProvider
     /// Logs a failed commit, unless the last run had the same fault, and returns the id of its log entry.
     /// <paramref name="faultId"/> is the journal's own entry for it. Without one, a new fault is logged here.
     /// </summary>
-    public string LogCommit(string? faultId)
+    public string LogFailedCommit(string? faultId)
     {
         if (faultId is null)
         {

@@ -102,7 +102,7 @@ public sealed class JobTurn
 
     internal void End() => _ended.SetResult();
 
-    private void NoteCommit(string? faultId) => Fail(_runner.LogCommit(faultId));
+    private void NoteCommit(string? faultId) => Fail(_runner.LogFailedCommit(faultId));
 
     private void Fail(string? faultId)
     {

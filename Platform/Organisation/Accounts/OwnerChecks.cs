@@ -72,7 +72,7 @@ public sealed class OwnerChecks(
         PeopleNear(member, $"{IsWaiting} and {MayConfirm($"w")}");
 
     /// <summary>The holder of an account has used its code. If that was a reset, the open pages around them show it.</summary>
-    public async Task Announce(string member) => (await Notify(member)).Notify(grains);
+    public async Task Announce(string member) => (await Notify(member)).SendNotices(grains);
 
     public Task<Refusal?> Confirm(Actor actor, string id, ConfirmOwner request) =>
         commands.Run(actor.Member, request.RequestId, $"owner-check {id}", async now =>

@@ -117,7 +117,7 @@ public sealed class ImportService(
             }
 
             await lines.FlushAsync();
-            var command = CommandWrite.Sent(order.Who, requestId, clock.Now(), "import", Result(counts));
+            var command = CommandWrite.ForCurrentRequest(order.Who, requestId, clock.Now(), "import", Result(counts));
             var act = new RosterAct(order.Who, command)
             {
                 FileName = order.Choices.FileName,

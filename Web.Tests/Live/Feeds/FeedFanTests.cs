@@ -48,10 +48,10 @@ public sealed class FeedFanTests : IDisposable
             Round();
         }
 
-        Assert.DoesNotContain(Screen, _fan.WantedKeys);
+        Assert.DoesNotContain(Screen, _fan.FeedsNeedingKeyFrame);
         slow.Reads = true;
         Round();
-        Assert.Contains(Screen, _fan.WantedKeys);
+        Assert.Contains(Screen, _fan.FeedsNeedingKeyFrame);
         Show(Screen, 1_000, isKey: true);
         Round();
 
@@ -71,7 +71,7 @@ public sealed class FeedFanTests : IDisposable
         Round();
 
         Assert.Equal([1u], viewer.Got.Select(static it => it.Number));
-        Assert.Contains(Screen, _fan.WantedKeys);
+        Assert.Contains(Screen, _fan.FeedsNeedingKeyFrame);
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class MorningDigestTests(RecordingHub hub) : IClassFixture<Recordi
 
         await hub.Services.RunJobsAsync(digest);
         Assert.DoesNotContain(Tenant.Officer.Id, await Told());
-        hub.Clock.Advance(BadItems.Pause);
+        hub.Clock.Advance(BadItems.SkipDuration);
         await hub.Services.RunJobsAsync(digest);
         Assert.Contains(Tenant.Officer.Id, await Told());
 

@@ -55,7 +55,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     public FeedViewer[] Viewers => _viewers;
 
     /// <summary>The numbers of the feeds that need a key frame.</summary>
-    public int[] WantedKeys => [.. _feeds.Where(static it => it.WantsKey).Select(static it => it.Feed.Number)];
+    public int[] FeedsNeedingKeyFrame => [.. _feeds.Where(static it => it.WantsKey).Select(static it => it.Feed.Number)];
 
     public void Add(FeedViewer viewer)
     {
@@ -143,7 +143,7 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
             QueueViewersBehind(screen);
             var people = _viewers.DistinctBy(static it => it.Pass.Holder).Count();
             var backlog = screen is null ? TimeSpan.Zero : BacklogOf(screen);
-            return new FeedAudience(people, _ratePerViewer, cameraRate, WantedKeys, backlog);
+            return new FeedAudience(people, _ratePerViewer, cameraRate, FeedsNeedingKeyFrame, backlog);
         }
     }
 

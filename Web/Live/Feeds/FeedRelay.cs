@@ -107,7 +107,7 @@ internal sealed class FeedRelay(
     /// <summary>Renews the lease if it is due or a key frame is wanted, and the viewers' passes (permissions) that are due.</summary>
     private void RenewWhatIsDue(IFeedObserver observer)
     {
-        var (now, wanted) = (time.Milliseconds(), Fan.WantedKeys);
+        var (now, wanted) = (time.Milliseconds(), Fan.FeedsNeedingKeyFrame);
         _requestedKeyFrames = [.. _requestedKeyFrames.Intersect(wanted)];
         var hasUnrequestedKeyFrame = wanted.Length > _requestedKeyFrames.Length;
         if (_leasing.IsCompleted && (now - _leasedAt >= LeaseMilliseconds || hasUnrequestedKeyFrame))
@@ -136,7 +136,7 @@ internal sealed class FeedRelay(
         try
         {
             var subscribing = grains.GetGrain<IFeedGrain>(gathering).Watch(node, observer, Fan.MeasureAudience());
-            if (await subscribing.WaitAsync(CommandBatcher.MaxAttempt) is { } open)
+            if (await subscribing.WaitAsync(CommandBatcher.LongTimeout) is { } open)
             {
                 await Changed(open);
                 return;

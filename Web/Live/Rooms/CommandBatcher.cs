@@ -25,15 +25,15 @@ public sealed class CommandBatcher(
     /// How long the first and the last attempt wait. A call to a dead silo is never answered, and by this time the
     /// grain is being activated elsewhere. A grain that was merely slow answers the second attempt.
     /// </summary>
-    public static readonly TimeSpan MaxAttempt = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan LongTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// How long the second and third attempts wait. They may go to the dead silo again, because a web node is the last
     /// to learn that a silo has died.
     /// </summary>
-    public static readonly TimeSpan MaxRetry = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(2);
 
-    private static readonly TimeSpan[] AttemptTimeouts = [MaxAttempt, MaxRetry, MaxRetry, MaxAttempt];
+    private static readonly TimeSpan[] AttemptTimeouts = [LongTimeout, ShortTimeout, ShortTimeout, LongTimeout];
 
     /// <summary>
     /// A batcher that pauses between batches aims to use at most this share of the grain's time, within

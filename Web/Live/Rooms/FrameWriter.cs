@@ -9,24 +9,24 @@ namespace Web.Live;
 /// An encoded frame for all readers of a room, with the sequence number of its last entry and its size. The other
 /// parameters say which readers need a personal frame instead.
 /// </summary>
-/// <param name="Own">
+/// <param name="PersonalFor">
 /// Members who need a personal frame, because this one lacks what they wrote or what only they may know.
 /// </param>
 /// <param name="Officers">Whether officers need a personal frame.</param>
-/// <param name="Repeats">
+/// <param name="EarliestRepeatedSeq">
 /// The earliest entry whose text the frame repeats, or <c>long.MaxValue</c>. Readers who joined the chat after it need a personal frame.
 /// </param>
-/// <param name="NamesParts">
+/// <param name="NamesRoleHolders">
 /// Whether it may name the minute-taker or the lecturer. Readers who may not see those names need a personal frame.
 /// </param>
 public readonly record struct EncodedFrame(
     ReadyMessage Message,
     long Last,
     int Bytes,
-    HashSet<string>? Own = null,
+    HashSet<string>? PersonalFor = null,
     bool Officers = false,
-    long Repeats = long.MaxValue,
-    bool NamesParts = false
+    long EarliestRepeatedSeq = long.MaxValue,
+    bool NamesRoleHolders = false
 )
 {
     /// <summary>
@@ -35,9 +35,9 @@ public readonly record struct EncodedFrame(
     /// </summary>
     public bool IsFor(Reader reader) =>
         !(Officers && reader.Officer)
-        && Own?.Contains(reader.Member) != true
-        && reader.From < Repeats
-        && !(NamesParts && reader.Unnamed is not null);
+        && PersonalFor?.Contains(reader.Member) != true
+        && reader.From < EarliestRepeatedSeq
+        && !(NamesRoleHolders && reader.Unnamed is not null);
 }
 
 /// <summary>

@@ -72,14 +72,14 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     public CommandBatcher RoundBatcher { get; }
 
     /// <summary>When the relay was last in use, in monotonic milliseconds.</summary>
-    public long EmptySince { get; private set; }
+    public long LastUsedAt { get; private set; }
     public bool IsEmpty => Fan.SeatCount == 0;
     public bool Ended => _stop.IsCancellationRequested;
 
     /// <summary>Subscribes to the grain and starts the loop. Returns false if no such room is live.</summary>
     public async Task<bool> Start()
     {
-        EmptySince = _heardAt = _services.Time.Milliseconds();
+        LastUsedAt = _heardAt = _services.Time.Milliseconds();
         var live = false;
         try
         {
@@ -149,7 +149,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     }
 
     /// <summary>Keeps the relay alive for a listener that has no hub connection in the room: the hall's screen or a guest.</summary>
-    public void KeepAlive() => EmptySince = _services.Time.Milliseconds();
+    public void KeepAlive() => LastUsedAt = _services.Time.Milliseconds();
 
     /// <summary>Makes the loop run now instead of at its next timer.</summary>
     public void SignalLoop()
@@ -184,7 +184,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
         if (!IsEmpty)
         {
-            EmptySince = now;
+            LastUsedAt = now;
         }
 
         return Fan.SendDue();
@@ -250,7 +250,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         var snapshot = await _services
             .Grains.Room(_gathering)
             .Subscribe(_services.Node, _listener)
-            .WaitAsync(isRenewal ? CommandBatcher.MaxRetry : CommandBatcher.MaxAttempt);
+            .WaitAsync(isRenewal ? CommandBatcher.ShortTimeout : CommandBatcher.LongTimeout);
         if (snapshot is null)
         {
             if (isRenewal)

@@ -77,7 +77,7 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandBatche
         {
             if (
                 Find(gathering) is { IsEmpty: true } relay
-                && now - relay.EmptySince >= EmptyMilliseconds
+                && now - relay.LastUsedAt >= EmptyMilliseconds
                 && _relays.TryRemove(KeyValuePair.Create(gathering, lazy))
             )
             {

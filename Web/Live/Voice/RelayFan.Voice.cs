@@ -53,7 +53,7 @@ public sealed partial class RelayFan
 
     public void Listen(RelaySeat seat, SoundForm form)
     {
-        seat.Listener = new SoundListener(form) { Played = Voice.Head };
+        seat.Listener = new SoundListener(form) { LastRunHandled = Voice.Head };
         (_hasNewListener, _hasListeners) = (true, true);
     }
 
@@ -87,11 +87,11 @@ public sealed partial class RelayFan
             connection.Push(_microphones);
         }
 
-        if (_isSoundRound && listener.Played < _partSoundHead)
+        if (_isSoundRound && listener.LastRunHandled < _partSoundHead)
         {
             var listens = listener.IsReady && seat.Ready && !connection.IsClosing;
-            _unwritten = listens && SoundAfter(listener.Played) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
-            listener.Played = _partSoundHead;
+            _unwritten = listens && SoundAfter(listener.LastRunHandled) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
+            listener.LastRunHandled = _partSoundHead;
         }
 
         var sent = Send(seat);

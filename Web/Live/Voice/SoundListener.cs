@@ -26,7 +26,7 @@ public sealed class SoundListener(SoundForm form)
     public SoundForm Form => form;
 
     /// <summary>The number of the last batch of sound packets that it was sent or has missed.</summary>
-    public long Played { get; set; }
+    public long LastRunHandled { get; set; }
 
     /// <summary>The last list of microphones that it was sent.</summary>
     public ReadyMessage? Microphones { get; set; }
