@@ -13,9 +13,9 @@ public sealed class LongCallTests
 {
     private static readonly string[] Long =
     [
+        $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.GetPosition)}",
         $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.IsBelow)}",
         $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.Read)}",
-        $"{nameof(ICountsGrain)}.{nameof(ICountsGrain.GetPosition)}",
         $"{nameof(IGatheringGrain)}.{nameof(IGatheringGrain.Start)}",
         $"{nameof(IGatheringGrain)}.{nameof(IGatheringGrain.Summon)}",
     ];
