@@ -209,6 +209,31 @@ public sealed class FanTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_resync_withholds_a_name_from_exactly_those_who_may_not_see_it(bool isObserverFirst)
+    {
+        var (member, observer) = (new FakeOutlet("1"), new FakeOutlet("2"));
+        foreach (var outlet in isObserverFirst ? [observer, member] : new[] { member, observer })
+        {
+            Seat(_fan, _room, outlet, outlet == observer ? new HashSet<string> { "m-9" } : null);
+        }
+
+        _gathering.Epoch = "e2";
+        var proceedings = Proceedings.None with { Recorder = new NamedPerson("m-9", "Recorder Zhao") };
+        _gathering.Add(EntryKind.Proceedings, entry => entry with { Proceedings = proceedings });
+        _room.Start(_gathering.Snapshot());
+        Publish("一");
+        Turn();
+
+        Assert.Contains("Recorder Zhao", ResyncOf(member), StringComparison.Ordinal);
+        Assert.DoesNotContain("Recorder Zhao", ResyncOf(observer), StringComparison.Ordinal);
+
+        static string ResyncOf(FakeOutlet outlet) =>
+            outlet.Written.Single(static it => it.GetProperty("target").GetString() == "resync").GetRawText();
+    }
+
     [Fact]
     public void Frames_keep_to_their_size()
     {
@@ -355,7 +380,7 @@ public sealed class FanTests : IDisposable
         return outlet;
     }
 
-    private void Seat(RelayFan fan, RelayRoom room, Outlet outlet)
+    private void Seat(RelayFan fan, RelayRoom room, Outlet outlet, IReadOnlySet<string>? unnamed = null)
     {
         var (snapshot, generation) = room.Snapshot();
         fan.Add(
@@ -364,6 +389,7 @@ public sealed class FanTests : IDisposable
                 Cursor = snapshot.State.Head,
                 Generation = generation,
                 Ready = true,
+                Unnamed = unnamed,
             }
         );
     }

@@ -35,7 +35,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private readonly List<RelaySeat> _joiningSeats = [];
     private readonly List<RelaySeat> _seats = [];
     private readonly Dictionary<(long After, bool Merged, bool Counts, bool HasEntries), EncodedFrame> _frames = [];
-    private readonly Dictionary<(bool Officer, bool Muted, long From), ReadyMessage> _resyncs = [];
+    private readonly Dictionary<
+        (bool Officer, bool Muted, long From, IReadOnlySet<string>? Unnamed),
+        ReadyMessage
+    > _resyncs = [];
     private readonly MovingRate _entryRate = new(time.Milliseconds());
 
     /// <summary>The earliest time for the next round with news. All times are monotonic milliseconds.</summary>
@@ -364,10 +367,11 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     {
         var (snapshot, generation) = room.Snapshot(seat.Reader.From, seat.Unnamed);
         var muted = Array.Exists(snapshot.State.Muted, m => m.Member == seat.Connection.Member);
-        if (!_resyncs.TryGetValue((seat.Reader.Officer, muted, seat.Reader.From), out var message))
+        var key = (seat.Reader.Officer, muted, seat.Reader.From, seat.Unnamed);
+        if (!_resyncs.TryGetValue(key, out var message))
         {
             message = Events.Resync(gathering, room.Epoch, snapshot, seat.Connection.Member, seat.Reader.Officer);
-            _resyncs.Add((seat.Reader.Officer, muted, seat.Reader.From), message);
+            _resyncs.Add(key, message);
         }
 
         _hasLateSeats = true;
