@@ -51,6 +51,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
 
     /// <summary>Whether the meeting was held without Hub and recorded afterwards.</summary>
     public bool IsEnteredLate { get; }
+
     /// <summary>What changes during the meeting: its state, times and proceedings (agenda and roles).</summary>
     public GatheringTerms Terms { get; private set; }
     public RoomOptions Options { get; }
@@ -59,13 +60,16 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public VotesState Votes => field ??= new VotesState(Attendance);
 
     public Conversation Conversation { get; }
+
     /// <summary>Pinning messages, and pausing everybody's writing.</summary>
     public Steering Steering { get; }
+
     /// <summary>Microphones and slides. <see cref="Feeds"/> has screen sharing and cameras.</summary>
     public Stage Stage { get; }
     public Feeds Feeds { get; }
     public FilmShow FilmShow { get; }
     public RecordingRules Recording { get; }
+
     /// <summary>The link to an external video conference.</summary>
     public Conference Conference { get; }
     public Lifecycle Lifecycle { get; }
@@ -74,14 +78,18 @@ public sealed class Room : IConversationHost, ISteeredRoom
     public Outage Outage { get; }
     public RollCall RollCall { get; }
     public Excusing Excusing { get; }
+
     /// <summary>Who chairs, who takes the minutes, and who observes.</summary>
     public Chairing Chairing { get; }
+
     /// <summary>Officers' commands, such as muting a member or reminding the absent.</summary>
     public Leading Leading { get; }
     public Agenda Agenda { get; }
+
     /// <summary>The queue of raised hands, and whose turn it is to speak.</summary>
     public Floor Floor { get; }
     public QuestionTime Questions { get; }
+
     /// <summary>Informal polls. <see cref="Votes"/> has the formal votes.</summary>
     public Polling Polling { get; }
     public OpinionRounds Rounds { get; }

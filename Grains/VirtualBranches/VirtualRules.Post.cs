@@ -13,7 +13,13 @@ internal sealed partial class VirtualRules
         !IsLeader(actor) ? VirtualRefusals.LeaderOnly
         : row.Election is not null ? VirtualRefusals.Electing
         : heir is not null && (heir == row.Secretary || !status.Member) ? VirtualRefusals.Heir
-        : NewChanges(actor, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", others: [heir, row.Heir])
+        : NewChanges(
+                actor,
+                heir is null ? "kept" : "offered",
+                VirtualActions.Offer,
+                heir ?? "",
+                others: [heir, row.Heir]
+            )
             .Save(row, WithSecretaryActive(row) with { Heir = heir });
 
     private Changes Accept(Actor actor, long pledgeVersion) =>

@@ -90,7 +90,11 @@ internal sealed partial class VirtualRules(
                     .Then(notice)
             : row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
             : status.Memberships >= options.Most ? VirtualRefusals.TooMany
-            : AddMember(NewChanges(actor, "agreed", VirtualActions.Agree, member, others: [member]), member, bySecretary: true)
+            : AddMember(
+                    NewChanges(actor, "agreed", VirtualActions.Agree, member, others: [member]),
+                    member,
+                    bySecretary: true
+                )
                 .Then(notice);
     }
 
@@ -174,7 +178,12 @@ internal sealed partial class VirtualRules(
                 ? VirtualRefusals.LeaderOnly
             : reason is null ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
-            : NewChanges(actor, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
+            : NewChanges(
+                    actor,
+                    "moved",
+                    VirtualActions.MoveCounty,
+                    $"{row.County ?? "queue"} > {move.County ?? "queue"}"
+                )
                 .Save(row, row with { County = move.County })
                 .Must(
                     $"""

@@ -77,7 +77,12 @@ internal static class VirtualWrites
             );
 
     /// <summary>Ends the current leader's office (<c>row.Post</c>), and gives it to another member.</summary>
-    public static Changes TransferLeaderOffice(this Changes changes, VirtualBranchRow row, string to, DateTimeOffset at) =>
+    public static Changes TransferLeaderOffice(
+        this Changes changes,
+        VirtualBranchRow row,
+        string to,
+        DateTimeOffset at
+    ) =>
         changes
             .May(
                 $"update office set until = {at}, ended_at = {at} where node = {row.Node} and role = {row.Post} and ended_at is null"
@@ -104,6 +109,8 @@ internal static class VirtualWrites
             .May($"update membership set until = {at} where node = {row.Node} and until is null")
             .May($"update office set until = {at}, ended_at = {at} where node = {row.Node} and ended_at is null")
             .May($"delete from join_request where node = {row.Node}");
-        return row.Election is { } election ? changes.Write(new SealedTally(row.Node, election.Id, Tally: null)) : changes;
+        return row.Election is { } election
+            ? changes.Write(new SealedTally(row.Node, election.Id, Tally: null))
+            : changes;
     }
 }

@@ -18,8 +18,10 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     public string Member => member;
     public string Name => name;
     public RosterLine? Line => line;
+
     /// <summary>The person is required to attend (应到).</summary>
     public bool Expected => line is { Expected: true };
+
     /// <summary>The person may vote here.</summary>
     public bool Eligible => line is { Eligible: true };
     public bool IsPartyMember => line is not null && Rights.IsPartyMember(line.Category);

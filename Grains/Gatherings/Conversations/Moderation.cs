@@ -129,7 +129,10 @@ public sealed class Moderation(IModeratedThread thread)
 
         if (!thread.Posting.IsHidden(back.Seq))
         {
-            thread.Write(work, SettleAndCreateHiddenEntry(work, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack));
+            thread.Write(
+                work,
+                SettleAndCreateHiddenEntry(work, back.Seq, back.Actor.Member, "", FlagsSettled.TakenBack)
+            );
         }
 
         return thread.Posting.HiddenBy(back.Seq) == back.Actor.Member

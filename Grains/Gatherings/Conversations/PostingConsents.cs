@@ -12,8 +12,10 @@ namespace Grains.Gatherings;
 public sealed class PostingConsents(EntryLog log)
 {
     private readonly HashSet<(string Node, int Version, string Member)> _consents = [];
+
     /// <summary>Only seeds the log at the opening. From then on, the log has the rules in force.</summary>
     private PostingRules? _storedRules;
+
     /// <summary>The latest version that the room's own organisation has published, or 0.</summary>
     private int _ownVersion;
 

@@ -59,7 +59,13 @@ public sealed class TakingBack(EntryLog log, IConversationHost host, PostingStat
             work.Add(SqlWrite.May(statement));
         }
 
-        var entry = moderation.SettleAndCreateHiddenEntry(work, command.Seq, message.Author, reason: "", FlagsSettled.TakenBack);
+        var entry = moderation.SettleAndCreateHiddenEntry(
+            work,
+            command.Seq,
+            message.Author,
+            reason: "",
+            FlagsSettled.TakenBack
+        );
         log.Write(work, entry with { TakenBack = how });
         return Done with { Seq = entry.Seq, At = work.At };
     }

@@ -81,6 +81,7 @@ public enum FrameTraits
 
     /// <summary>It can be decoded without any earlier frame.</summary>
     Key = 1,
+
     /// <summary>Its colour values use the full range of 0 to 255, and otherwise the limited range of video.</summary>
     FullRange = 2,
 

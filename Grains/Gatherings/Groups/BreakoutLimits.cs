@@ -10,6 +10,7 @@ namespace Grains.Gatherings;
 public static class BreakoutLimits
 {
     public const int MaxGroups = 1_000;
+
     /// <summary>The size of one group: the largest room in which anybody may open a microphone.</summary>
     public const int MaxPeople = VoiceLimits.MaxFreeRoom;
     public const int MaxMinutes = 120;

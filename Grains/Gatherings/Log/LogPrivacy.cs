@@ -12,7 +12,8 @@ public static class LogPrivacy
     public const string Blank = """{"authorName":"","text":""}""";
 
     /// <summary>True if the gathering <c>g</c> is a criticism meeting.</summary>
-    public static Sql IsCriticismMeeting => $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
+    public static Sql IsCriticismMeeting =>
+        $"g.type in ({GatheringType.OrganisationalLife}, {GatheringType.DemocraticLife})";
 
     /// <summary>
     /// True unless the gathering <c>g</c> is a criticism meeting that the member may not read. Only those who were in

@@ -279,6 +279,7 @@ public sealed class OpenedPoll(long seq, PollForm form)
 
     /// <summary>The number of ballots. Only the log has it once an anonymous poll has closed.</summary>
     public int Turnout => form.Anonymous ? Math.Max(Secret.Ballots, (int)Logged.Turnout) : _ballots.Count;
+
     /// <summary>The true number of ballots for each option, even while it is secret.</summary>
     public int[] Counts => [.. form.Anonymous ? Secret.Counts : _counts];
 

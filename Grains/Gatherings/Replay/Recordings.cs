@@ -28,7 +28,15 @@ public sealed class Recordings(HubDatabase database, MediaStore media, CommandRu
 
     private Task<MediaRow> Save(string? gathering, MediaPurpose purpose, Take take) =>
         media.SaveAsync(
-            new NewMedia(take.Member, gathering, purpose, Original: null, "application/octet-stream", Width: 0, Height: 0)
+            new NewMedia(
+                take.Member,
+                gathering,
+                purpose,
+                Original: null,
+                "application/octet-stream",
+                Width: 0,
+                Height: 0
+            )
             {
                 Name =
                     string.Create(CultureInfo.InvariantCulture, $"{take.Start}/{take.Length}")

@@ -20,6 +20,7 @@ public sealed class OpinionRounds(Room room)
 
     private readonly List<RoundRow> _rounds = [];
     private RoundPlay? _play;
+
     /// <summary>Opinions whose rows survived a crash without their secrets, and are to be deleted.</summary>
     private string[] _unacknowledged = [];
     private TimeSpan _outage;

@@ -12,6 +12,7 @@ public sealed class PromiseNotices : IFeature, INoticeTarget, IWaitingPlace
     /// gathering's id.
     /// </summary>
     private const string PlacePrefix = "pm-";
+
     /// <summary>Where the gathering's id begins in a place. SQL counts from 1, so it has 21 there.</summary>
     private const int GatheringAt = 20;
 

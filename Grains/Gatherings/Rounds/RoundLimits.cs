@@ -58,6 +58,7 @@ public static class RoundLimits
 
     /// <summary>The shared pairs needed to suggest a merge: more, because the chair sees every match.</summary>
     public const int PairsToMerge = 3;
+
     /// <summary>To suggest a merge, the shared pairs must also be this share of all pairs in the two texts.</summary>
     public const double LikenessToMerge = 0.05;
 }

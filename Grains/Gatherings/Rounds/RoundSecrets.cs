@@ -23,6 +23,7 @@ public sealed class OpinionCard(long key, int place)
 
     /// <summary>How many members have it as their own opinion, by writing or joining it.</summary>
     public int Owners { get; set; }
+
     /// <summary>The <see cref="Owners"/> other than its author.</summary>
     public int Joined { get; set; }
 
@@ -43,8 +44,10 @@ public sealed class OpinionCard(long key, int place)
 
     /// <summary>Null unless the author chose to sign it.</summary>
     public string? Author { get; set; }
+
     /// <summary>The text's pairs of adjacent characters, to find similar opinions.</summary>
     public PairSet Pairs => field ??= PairSet.Create(Text!);
+
     /// <summary>The text without differences of spacing and punctuation, to find identical opinions.</summary>
     public string Wording => field ??= Folded.Wording(Text!);
     public bool IsReleased { get; set; }
@@ -66,8 +69,10 @@ public sealed class RoundParticipant
     private readonly List<ushort> _seen = [];
 
     public OpinionCard? Own { get; private set; }
+
     /// <summary>Whether <see cref="Own"/> was written by somebody else.</summary>
     public bool HasJoined { get; private set; }
+
     /// <summary>How many opinions they have submitted, including withdrawn ones.</summary>
     public byte Writes { get; set; }
     public OpinionCard? Dealt { get; set; }

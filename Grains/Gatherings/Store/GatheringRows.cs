@@ -23,6 +23,7 @@ public class GatheringData
     public bool Subtree { get; set; }
     public GatheringType Type { get; set; }
     public string Topic { get; set; } = "";
+
     /// <summary>Whether activists and applicants are invited too.</summary>
     public bool Activists { get; set; }
     public string Summoner { get; set; } = "";
@@ -34,13 +35,17 @@ public class GatheringData
     public DateTimeOffset ClosesAt { get; set; }
     public DateTimeOffset? ClosedAt { get; set; }
     public int SlowSeconds { get; set; }
+
     /// <summary>A random id of the log. <see cref="Head"/> is the sequence number of its last entry.</summary>
     public string Epoch { get; set; } = "";
     public long Head { get; set; }
+
     /// <summary>Each load raises it, so that older activations cannot commit.</summary>
     public long Fence { get; set; }
+
     /// <summary>The time of the last commit.</summary>
     public DateTimeOffset AliveAt { get; set; }
+
     /// <summary>How many milliseconds the system clock is ahead of the room's own clock.</summary>
     public long ClockSet { get; set; }
     public bool Sms { get; set; }
@@ -48,16 +53,20 @@ public class GatheringData
     public string Place { get; set; } = "";
     public bool Guests { get; set; }
     public string? Proceedings { get; set; }
+
     /// <summary>Whether somebody who may chair it has come.</summary>
     public bool Chaired { get; set; }
+
     /// <summary>The id of the activity whose live part this is, if any.</summary>
     public string? Activity { get; set; }
+
     /// <summary>Whether it is a practice run.</summary>
     public bool Trial { get; set; }
 
     /// <summary>The year that a yearly meeting counts for, or null for the year of its date.</summary>
     public int? ForYear { get; set; }
     public bool Voided { get; set; }
+
     /// <summary>Held without Hub and recorded afterwards. Some queries compute it from <c>late_entry</c>.</summary>
     public bool IsEnteredLate { get; set; }
 

@@ -62,7 +62,8 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                 {info.Activists}, {info.Summoner}, {info.SummonerName}, {info.OpensAt}, {info.SummonedAt},
                 {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds},
                 {epoch}, 0, 0, {info.SummonedAt}, 0,
-                {info.Sms}, {info.Emergency?.ToString() ?? ""}, {info.Place}, {info.Guests}, {terms.Proceedings.ToJson()},
+                {info.Sms}, {info.Emergency?.ToString()
+                ?? ""}, {info.Place}, {info.Guests}, {terms.Proceedings.ToJson()},
                 {terms.Proceedings.Recorder?.Member}, {info.Activity}, {info.Trial}, {info.ForYear})
             on conflict do nothing
             """;

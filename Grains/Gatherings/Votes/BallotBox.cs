@@ -45,6 +45,7 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     public const string Prefix = "vote.";
 
     private const int Choices = 3;
+
     /// <summary>How long after a secret vote its ballots' receipts are kept. A job deletes them at ForgetAt.</summary>
     private static readonly TimeSpan VoterMarksLifetime = TimeSpan.FromHours(24);
 
@@ -56,9 +57,11 @@ public sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
         new(Prefix + vote.Id, (Math.Max(vote.Candidates.Length, 1) * Choices) + rolls.Electable.Length);
     public VoteRecord Vote { get; set; } = vote;
     public VoteRolls Rolls { get; } = rolls;
+
     /// <summary>The name under which its ballots are stored. It is not the encryption key.</summary>
     public string Key => Tally.Poll;
     public bool IsOpen => Vote.State == VoteState.Open;
+
     /// <summary>Whether it is a secret vote on phones. The method Open also uses phones, but stores names.</summary>
     public bool IsSealed => Vote.Method == VoteMethod.Phone;
     public int Lines => Math.Max(Vote.Candidates.Length, 1);

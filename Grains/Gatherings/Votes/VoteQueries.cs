@@ -65,9 +65,7 @@ public sealed class VoteQueries(HubDatabase database) : IFeature
                 """,
                 cancellation
             )
-        )
-            .Select(static row => (row.Gathering, Vote: VoteJson.Read<VoteRecord>(row.Body), row.OpenedAtMs.Moment()))
-            .Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
+        ).Select(static row => (row.Gathering, Vote: VoteJson.Read<VoteRecord>(row.Body), row.OpenedAtMs.Moment())).Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
 
     private static async Task<VoteRecord[]> Parse(Task<IReadOnlyList<string>> bodies) =>
         [.. (await bodies).Select(VoteJson.Read<VoteRecord>)];

@@ -7,6 +7,7 @@ namespace Grains.Gatherings;
 public sealed class VotesState(AttendanceState attendance)
 {
     private readonly List<BallotBox> _boxes = [];
+
     /// <summary>Members whom the meeting has voted to leave out of the base, such as the bedridden.</summary>
     private readonly HashSet<string> _excluded = [];
     private readonly HashSet<string> _voters = [],
@@ -25,6 +26,7 @@ public sealed class VotesState(AttendanceState attendance)
 
     /// <summary>Members who have lost their vote since the meeting opened.</summary>
     public HashSet<string> Lost { get; } = [];
+
     /// <summary>The votes announced before the meeting, each with absent members' advance votes.</summary>
     public List<WrittenOpinions> Announced { get; } = [];
     public VoteRecord[] All => [.. _boxes.Select(static box => box.Vote)];
@@ -46,7 +48,9 @@ public sealed class VotesState(AttendanceState attendance)
     /// also one that dropped a moment ago.
     /// </summary>
     public bool IsPresent(Attendee who, VoteMethod method) =>
-        IsEnteredLate ? who.FirstIn is not null : who.OnSite || ((who.Connected || who.IsInGrace) && method != VoteMethod.Paper);
+        IsEnteredLate
+            ? who.FirstIn is not null
+            : who.OnSite || ((who.Connected || who.IsInGrace) && method != VoteMethod.Paper);
 
     /// <summary>
     /// The live counts. They go out with every update to the room, so this only looks at those who have come or gone

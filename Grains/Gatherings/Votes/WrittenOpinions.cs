@@ -15,6 +15,7 @@ public sealed class WrittenOpinions(VoteOffer vote)
     private Dictionary<long, Choice> _choices = [];
 
     public VoteOffer Vote => vote;
+
     /// <summary>The name under which the seal is stored. It is not the encryption key.</summary>
     public string Key => Prefix + vote.Subject;
     public Marks Sum => new(Count(Choice.Aye), Count(Choice.No), Count(Choice.Abstain));

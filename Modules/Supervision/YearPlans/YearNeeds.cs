@@ -74,7 +74,9 @@ internal sealed class YearNeeds(
         var (versions, groupsOf) = (await policies.Versions(), await Groups(ids));
         var withCommittee = await database.Query<string>(
             $"""
-            select o.node from office o where o.node in {ids} and {Rosters.CommitteePost} and {Rosters.IsOfficeHeldAt($"{now}")}
+            select o.node from office o where o.node in {ids} and {Rosters.CommitteePost} and {Rosters.IsOfficeHeldAt(
+                $"{now}"
+            )}
             group by o.node having count(distinct o.member) >= {GatheringTypes.MinCommitteeSize}
             """
         );

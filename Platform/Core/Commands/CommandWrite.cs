@@ -31,8 +31,13 @@ public sealed record CommandWrite(
     /// <summary>
     /// Creates the row for the current HTTP request, with a hash of its content that is keyed with the id.
     /// </summary>
-    public static CommandWrite ForCurrentRequest(string actor, string id, DateTimeOffset at, string subject, string result) =>
-        new(actor, id, at, subject, result, SentContent.Fingerprint(id));
+    public static CommandWrite ForCurrentRequest(
+        string actor,
+        string id,
+        DateTimeOffset at,
+        string subject,
+        string result
+    ) => new(actor, id, at, subject, result, SentContent.Fingerprint(id));
 
     /// <summary>
     /// Returns a substitute request id for a creation, from those ids of the new objects that are valid.

@@ -46,7 +46,8 @@ public sealed class WaitingLine(AdmissionQueue admission, RelayDirectory relays,
 
     private static bool Leads(Actor actor, RelayRoom room) =>
         // No refusal to read the roster means that the actor is one of the gathering's officers.
-        room.AuthorizeRoster(actor) is null
+        room.AuthorizeRoster(actor)
+            is null
         || room.Proceedings?.Chair?.Member == actor.Member
         || room.Proceedings?.Lecturer?.Member == actor.Member;
 

@@ -64,7 +64,11 @@ internal sealed class FeedCache(Feed feed)
             && last.Number + 1 == header.Number
         )
         {
-            var cached = new CachedFrame(header.Number, ReadyMessage.FromBytes(frame), last.BytesSinceKey + frame.Length);
+            var cached = new CachedFrame(
+                header.Number,
+                ReadyMessage.FromBytes(frame),
+                last.BytesSinceKey + frame.Length
+            );
             _frames = [.. frames, cached];
         }
         else
@@ -80,7 +84,11 @@ internal sealed class FeedCache(Feed feed)
     /// <param name="seen">The number of the last frame that they were sent, or null.</param>
     public static int Next(CachedFrame[] frames, uint? seen) =>
         // For a frame before the key frame, the unsigned offset wraps around and is too large.
-        frames.Length > 0 && seen - frames[0].Number is { } offset && offset < frames.Length ? (int)offset + 1 : 0;
+        frames.Length > 0
+        && seen - frames[0].Number is { } offset
+        && offset < frames.Length
+            ? (int)offset + 1
+            : 0;
 
     /// <summary>
     /// Returns the bytes that these viewers still lack. If a new key frame for everybody would be clearly smaller, it

@@ -55,7 +55,8 @@ internal sealed class FeedFan(string room, TrafficBudget budget, TimeProvider ti
     public FeedViewer[] Viewers => _viewers;
 
     /// <summary>The numbers of the feeds that need a key frame.</summary>
-    public int[] FeedsNeedingKeyFrame => [.. _feeds.Where(static it => it.WantsKey).Select(static it => it.Feed.Number)];
+    public int[] FeedsNeedingKeyFrame =>
+        [.. _feeds.Where(static it => it.WantsKey).Select(static it => it.Feed.Number)];
 
     public void Add(FeedViewer viewer)
     {

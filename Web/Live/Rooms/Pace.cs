@@ -212,8 +212,15 @@ public sealed class Pace(TimeProvider time, int cores = 1)
             var rushThreshold = _isRush ? RushFrom / 2 : RushFrom;
             _isRush = _newcomers.Update(now) / cores >= rushThreshold || waiting >= RushQueue;
             var (sendAtOnce, other) = (_sendAtOnceLoad.Update(now) / cores, _otherLoad.Update(now) / cores);
-            var nodeFullness = FractionBetween(sendAtOnce + other + (_soundLoad.Update(now) / cores), NodeEasy, NodeFull);
-            Volatile.Write(ref _waitFraction, Math.Max(FractionBetween(sendAtOnce, WouldSendEasy, WouldSendFull), nodeFullness));
+            var nodeFullness = FractionBetween(
+                sendAtOnce + other + (_soundLoad.Update(now) / cores),
+                NodeEasy,
+                NodeFull
+            );
+            Volatile.Write(
+                ref _waitFraction,
+                Math.Max(FractionBetween(sendAtOnce, WouldSendEasy, WouldSendFull), nodeFullness)
+            );
             Volatile.Write(ref _soundStretchFraction, nodeFullness);
             var sent = _actualSendLoad.Update(now) / cores;
             var strain = Math.Max(

@@ -28,7 +28,17 @@ public sealed class RoundReader(GatheringAccess access, RoundResults results, Sh
         {
             var slash = key.LastIndexOf('/');
             var round = int.Parse(key.AsSpan(slash + 1), CultureInfo.InvariantCulture);
-            if (await results.Page(key[..slash], round, OpinionList.Leading, after: 0, isOfficer: false, LeadingCount) is { } page)
+            if (
+                await results.Page(
+                    key[..slash],
+                    round,
+                    OpinionList.Leading,
+                    after: 0,
+                    isOfficer: false,
+                    LeadingCount
+                ) is
+                { } page
+            )
             {
                 pages[key] = page;
             }

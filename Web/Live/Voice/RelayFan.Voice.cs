@@ -90,7 +90,8 @@ public sealed partial class RelayFan
         if (_isSoundRound && listener.LastRunHandled < _partSoundHead)
         {
             var listens = listener.IsReady && seat.Ready && !connection.IsClosing;
-            _unwritten = listens && SoundAfter(listener.LastRunHandled) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
+            _unwritten =
+                listens && SoundAfter(listener.LastRunHandled) is { Bytes: > 0 } fresh ? (listener, fresh) : null;
             listener.LastRunHandled = _partSoundHead;
         }
 
