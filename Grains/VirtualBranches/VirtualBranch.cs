@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Grains.VirtualBranches;
 
 /// <summary>The state of a virtual branch or life group. The names are stored, so never rename one.</summary>

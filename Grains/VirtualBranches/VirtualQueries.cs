@@ -1,4 +1,3 @@
-using Dapper;
 using Platform.Organisation;
 using Platform.Storage.Queries;
 

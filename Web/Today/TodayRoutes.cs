@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Modules.Cases;
 using Modules.Dues;
 using Modules.Meetings;

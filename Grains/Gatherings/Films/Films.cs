@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Grains.Gatherings;
 
 /// <summary>A video or sound file that can be played on stage.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Grains.Gatherings;
 
 /// <summary>An opinion with a promise, and what has become of it. Those who were there see the reply's names.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Grains.Gatherings;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Dapper;
 using Platform.Organisation;
 
 namespace Grains.Gatherings;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Admin;
 
 /// <summary>An entry as IT may know it: with ids for people. Of a confidential kind there is only the position and the hash.</summary>

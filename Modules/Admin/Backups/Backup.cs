@@ -1,7 +1,6 @@
 using System.Data;
 using System.Data.Common;
 using System.IO.Compression;
-using Dapper;
 using Platform.Storage.Backups;
 using Platform.Storage.Journal;
 

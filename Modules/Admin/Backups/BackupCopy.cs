@@ -1,4 +1,3 @@
-using Dapper;
 using Platform.Storage.Backups;
 
 namespace Modules.Admin;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Admin;
 
 /// <summary>A backup that <c>hub backup</c> or the daily run has written.</summary>

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Dapper;
 using Platform.Storage.Backups;
 using Platform.Storage.Migrations;
 

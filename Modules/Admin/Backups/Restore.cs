@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Security.Cryptography;
-using Dapper;
 using Platform.Notifications;
 using Platform.Storage.Audit;
 using Platform.Storage.Backups;

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Admin;
 
 /// <summary>系统管理: how operators sign in, the overview, and members' accounts.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Admin;
 
 /// <summary>An operator as stored, for signing in.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace Modules.Admin;
 
 /// <summary>An operator's name and both factors.</summary>

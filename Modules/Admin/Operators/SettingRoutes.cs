@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Admin;
 
 /// <summary>设置: every setting with its source, and the console's own values.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Admin;
 
 /// <summary>An officer whom the staff directory no longer lists, with their highest post.</summary>

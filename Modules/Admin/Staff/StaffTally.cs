@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Admin;
 
 /// <summary>A member as a run sees them.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Cases;
 
 /// <summary>What became of the decision while it was appealed against. The names are stored; never rename one.</summary>

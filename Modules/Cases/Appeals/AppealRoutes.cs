@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Cases;
 
 /// <summary>Filing an appeal, and what it has beyond other cases.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Cases;
 
 /// <summary>An appeal against a decision of the hub, by its key, or against one that is typed in.</summary>

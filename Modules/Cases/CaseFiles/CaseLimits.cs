@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Cases;
 
 /// <summary>Limits of cases that are policy. The names are stored; never rename one.</summary>

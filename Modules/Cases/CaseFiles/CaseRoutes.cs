@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Cases;
 
 /// <summary>Cases of every kind, once they are filed. Each kind has a route of its own for filing.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Cases;
 
 /// <summary>What the root's secretary may change about reports.</summary>

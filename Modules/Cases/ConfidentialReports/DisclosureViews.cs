@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Cases;
 
 /// <summary>A report on a reader's list. It says nothing of the content, because reading that goes into the register.</summary>

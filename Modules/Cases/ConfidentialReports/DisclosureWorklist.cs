@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Cases;
 
 /// <summary>What 工作台 says to a 纪检委员 before they unlock: how many matters wait, and not what they are.</summary>

@@ -1,4 +1,3 @@
-using Dapper;
 using Microsoft.Extensions.Options;
 
 namespace Modules.Cases;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Cases;
 
 /// <summary>Whole hours of a working day. The desk closes at the beginning of <paramref name="Closes"/>.</summary>

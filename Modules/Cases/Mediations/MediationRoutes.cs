@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Cases;
 
 /// <summary>What mediations have beside the routes of all cases. A side without an account comes by its code.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Dapper;
 using Platform.Storage.Queries;
 
 namespace Modules.Cases;

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Cases;
 
 /// <summary>书记找书记: cards, requests, and what joint cases have beside the routes of all cases.</summary>

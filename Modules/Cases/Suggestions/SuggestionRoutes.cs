@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Cases;
 
 /// <summary>What suggestions have beside the routes of all cases.</summary>

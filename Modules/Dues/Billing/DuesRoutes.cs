@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Dues;
 
 /// <summary>A member's own dues, a relative's link, and the officers' desk.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Dues;
 
 /// <summary>How many members owe an organisation one month, have paid it, and are settled.</summary>

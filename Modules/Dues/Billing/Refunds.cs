@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Dues;
 
 /// <summary>The names are stored.</summary>

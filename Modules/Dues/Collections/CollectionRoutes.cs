@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Dues;
 
 /// <summary>The finance officer's sheet of people by months. Statements and the register are held in memory only.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Dues;
 
 /// <summary>An amount under an organisation's name.</summary>

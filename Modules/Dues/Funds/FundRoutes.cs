@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Dues;
 
 /// <summary>Funds, the books behind them, and the yearly report.</summary>

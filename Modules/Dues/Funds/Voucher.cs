@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Dues;
 
 /// <summary>党费, 财政支持, 税前列支, 企业自筹. The names are stored; never rename one.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Elections;
 
 /// <summary>An evaluation's 登记表 and 汇总表 as Word files.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Elections;
 
 /// <summary>The yearly evaluation of a branch's members (民主评议).</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Elections;
 
 /// <summary>Elections of a branch's 运营官, 财务官 and 宣传官.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Elections;
 
 /// <summary>The names are stored; never rename one.</summary>

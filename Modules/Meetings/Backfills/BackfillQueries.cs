@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Dapper;
 using Grains.Gatherings;
 using Platform.Storage.Queries;
 

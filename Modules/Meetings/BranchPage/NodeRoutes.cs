@@ -1,8 +1,6 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Grains.VirtualBranches;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Platform.Storage.Queries;
 
 namespace Modules.Meetings;

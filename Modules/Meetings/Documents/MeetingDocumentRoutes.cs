@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Meetings;
 
 /// <summary>A meeting's papers as Word files: the notice, the sign-in sheet and the record.</summary>

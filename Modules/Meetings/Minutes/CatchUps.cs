@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json.Serialization;
-using Dapper;
 using Grains.Gatherings;
 using Grains.Members;
 using Platform.Storage.Journal;

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
 
 namespace Modules.Meetings;
 

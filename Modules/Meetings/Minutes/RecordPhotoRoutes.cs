@@ -1,7 +1,5 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.AspNetCore.Routing;
 
 namespace Modules.Meetings;
 

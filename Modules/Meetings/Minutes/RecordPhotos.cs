@@ -1,4 +1,3 @@
-using Dapper;
 using Grains.Gatherings;
 
 namespace Modules.Meetings;

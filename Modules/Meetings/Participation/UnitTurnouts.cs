@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Meetings;
 
 /// <summary>The people of one branch at a gathering. Those of a group count to its branch.</summary>

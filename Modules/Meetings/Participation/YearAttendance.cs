@@ -1,4 +1,3 @@
-using Dapper;
 using Grains.Gatherings;
 using Platform.Storage.Queries;
 

@@ -1,8 +1,5 @@
 using System.Text;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 
 namespace Modules.Meetings;

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Meetings;
 
 /// <summary>A meeting's papers: checked by their content, and served as downloads to the people invited.</summary>

@@ -1,8 +1,5 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 
 namespace Modules.Meetings;
 

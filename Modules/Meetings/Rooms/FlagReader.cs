@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
 
 namespace Modules.Meetings;
 

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Platform.Storage.Queries;
 

@@ -1,6 +1,4 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 
 namespace Modules.Meetings;
 

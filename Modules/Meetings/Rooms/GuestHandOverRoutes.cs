@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Meetings;
 
 /// <summary>Takes a guest's seat from plain HTTP to the secure address, also in another browser.</summary>

@@ -1,4 +1,3 @@
-using Dapper;
 using Platform.Notifications;
 
 namespace Modules.Meetings;

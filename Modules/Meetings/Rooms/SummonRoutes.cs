@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 
 namespace Modules.Meetings;
 

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Text.Json;
-using Dapper;
 using Grains.Gatherings;
 using Platform.Storage.Queries;
 

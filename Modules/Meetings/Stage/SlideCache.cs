@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
 
 namespace Modules.Meetings;
 

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Meetings;
 
 /// <summary>One page of a deck, for members, guests and the hall's screen.</summary>

@@ -1,8 +1,5 @@
 using System.Globalization;
 using Grains.VirtualBranches;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Platform.Storage.Queries;

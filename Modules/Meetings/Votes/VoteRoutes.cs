@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Modules.Meetings;

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Registry;
 
 /// <summary>Activity cards: the member asks, the home branch gives, the host's records endorse.</summary>

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
-using Dapper;
 using Microsoft.Extensions.Caching.Memory;
 using Platform.Notifications;
 using Platform.Storage.Queries;

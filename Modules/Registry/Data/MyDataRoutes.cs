@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Registry;
 
 /// <summary>What the hub holds about the member, as a file.</summary>

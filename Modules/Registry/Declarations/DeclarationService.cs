@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
-using Dapper;
 using Microsoft.Extensions.Options;
 
 namespace Modules.Registry;

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Registry;
 
 /// <summary>The development of members: a board for who keeps the files, one's own way for the member.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Registry;
 
 /// <summary>Takes back the acceptance of a transfer.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Registry;
 
 /// <summary>Letters and receipts between installations, and whose signatures count.</summary>

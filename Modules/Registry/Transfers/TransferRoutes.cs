@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Registry;
 
 /// <summary>Transfers of relations, of one member or of a whole unit.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Services;
 
 /// <summary>Activities: proposing them, finding a host, places, and the live part.</summary>

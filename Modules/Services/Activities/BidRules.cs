@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Services;
 
 [method: ExplicitConstructor]

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Dapper;
 using Platform.Storage.Queries;
 
 namespace Modules.Services;

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http;
 using Modules.Cases;
 
 namespace Modules.Services;

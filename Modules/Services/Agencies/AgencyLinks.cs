@@ -1,4 +1,3 @@
-using Dapper;
 using Modules.Cases;
 
 namespace Modules.Services;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Services;
 
 /// <summary>The names are stored; never rename one.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Services;
 
 /// <summary>So many people have asked for the same service that its agency might come and explain it once. It has no names.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Services;
 
 /// <summary>When and where an agency is on duty on a day.</summary>

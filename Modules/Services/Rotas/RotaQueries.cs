@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Services;
 
 /// <param name="Weekdays">0 is Sunday. None: the rota rests.</param>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Services;
 
 /// <summary>党群服务中心 of a region, or 活动站室 of an enterprise. The names are stored; never rename one.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Services;
 
 /// <summary>Venues, their bookings, and the 15-minute circle. No route takes the position of a phone.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Study;
 
 /// <summary>How many sharers a lesson gained in a month, and when it reached that number.</summary>

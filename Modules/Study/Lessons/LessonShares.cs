@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Study;
 
 /// <summary>A sharer has played at least half of somebody else's lesson and passed it on, in either order.</summary>

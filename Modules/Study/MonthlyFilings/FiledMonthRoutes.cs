@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Study;
 
 /// <summary>A filed month as a workbook, with the sums and the words of its page.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Dapper;
 
 namespace Modules.Study;
 

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Study;
 
 /// <summary>A membership at home or by an activity card, with the times between which it ran.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Study;
 
 /// <summary>Reads questions from a table. It belongs to no optional part, because three of them have questions.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Study;
 
 /// <summary>Bulletins, which are shown with the week's reading.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Study;
 
 /// <summary>What a member has chosen and opened.</summary>

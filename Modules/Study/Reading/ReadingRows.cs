@@ -1,4 +1,3 @@
-using Dapper;
 using Platform.Storage.Journal;
 using Platform.Storage.Queries;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Dapper;
 using Grains.Gatherings;
 using Modules.Meetings;
 using Platform.Storage.Queries;

@@ -1,4 +1,3 @@
-using Dapper;
 using Grains.Gatherings;
 using Grains.Members;
 using Microsoft.Extensions.Logging;

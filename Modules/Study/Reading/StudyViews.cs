@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Study;
 
 /// <summary>An item in a list, as one member sees it.</summary>

@@ -1,4 +1,3 @@
-using Dapper;
 using Modules.Registry;
 
 namespace Modules.Study;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Study;
 
 /// <summary>The names are stored; never rename one. An open class is over when its last half-day ends.</summary>

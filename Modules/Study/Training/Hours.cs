@@ -1,5 +1,4 @@
 using System.Globalization;
-using Dapper;
 using Grains.Gatherings;
 using Modules.Meetings;
 using Modules.Registry;

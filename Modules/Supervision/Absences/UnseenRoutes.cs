@@ -1,6 +1,4 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Modules.Registry;
 
 namespace Modules.Supervision;

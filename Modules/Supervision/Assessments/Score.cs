@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Supervision;
 
 /// <summary>A ratio as it is stored and sent: its definition is named by its id.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Supervision;
 
 /// <summary>One change of an organisation's stars.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Supervision;
 
 /// <summary>Asks for an attestation for one bank and one purpose. Asking is the sender's consent.</summary>

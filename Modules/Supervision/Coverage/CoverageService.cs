@@ -1,6 +1,5 @@
 using System.Linq.Expressions;
 using System.Text.Json.Serialization;
-using Dapper;
 using Platform.Storage.Queries;
 
 namespace Modules.Supervision;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Supervision;
 
 /// <summary>Somebody on the roster of a branch or of one of its groups, as they were at some moment.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Supervision;
 
 /// <summary>

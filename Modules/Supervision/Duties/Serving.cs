@@ -1,4 +1,3 @@
-using Dapper;
 using Grains.Gatherings;
 using static Platform.Core.GatheringType;
 

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Supervision;
 
 /// <summary>The figures of selections and contract changes that the root's secretary may change.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Modules.Supervision;
 
 /// <summary>Names the enterprise's contact and gives them a link, which the officer's device has made.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Supervision;
 
 /// <summary>An enterprise's contact: officers give and revoke the link, and its holder reads one page by it.</summary>

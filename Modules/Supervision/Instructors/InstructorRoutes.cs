@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Supervision;
 
 /// <summary>Full-time workers, and the instructors and committee members who look after enterprises.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Supervision;
 
 /// <summary>成果: entered by members and units, confirmed by the secretary.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Supervision;
 
 /// <summary>双荐双考双选: the public page, the candidates, and those who choose among them.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Supervision;
 
 /// <summary>A branch's steps, or above the branches those of each one below.</summary>

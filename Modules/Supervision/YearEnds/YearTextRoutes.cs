@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Modules.Supervision;
 
 internal sealed record YearTextsView(string Node, string Name, int Year, YearFact[] Facts, YearWriting Writing);

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Dapper;
 using Platform.Storage.Journal;
 
 namespace Platform.Core;

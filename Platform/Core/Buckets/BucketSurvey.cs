@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Core;
 
 /// <summary>An upload whose object is not in the bucket, or has another size.</summary>

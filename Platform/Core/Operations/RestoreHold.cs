@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Dapper;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

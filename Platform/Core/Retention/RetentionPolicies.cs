@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Core;
 
 /// <summary>Within which days an operator may set a kind's time.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Core;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace Platform.Http;
 
 /// <summary>Tells a caller that its command's id was known, and refuses other content under it (docs/api/retries.md).</summary>

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-
 namespace Platform.Http;
 
 /// <summary>Tells the API document about a request body that the route reads itself.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Platform.Http;
 
 /// <summary>The switches of the optional parts.</summary>

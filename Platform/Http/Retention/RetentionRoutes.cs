@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Platform.Http;
 
 /// <summary>How long data is kept, for operators; and what a member can take back.</summary>

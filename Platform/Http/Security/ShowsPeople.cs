@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-
 namespace Platform.Http;
 
 /// <summary>A route's declaration of what it shows about people.</summary>

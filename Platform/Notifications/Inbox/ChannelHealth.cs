@@ -1,4 +1,3 @@
-using Dapper;
 using Platform.Organisation;
 
 namespace Platform.Notifications;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Notifications;
 
 [method: ExplicitConstructor]

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Notifications;
 
 /// <summary>What one person is told, and the ways that are left to reach them.</summary>

@@ -1,4 +1,3 @@
-using Dapper;
 using Platform.Storage.Queries;
 
 namespace Platform.Organisation;

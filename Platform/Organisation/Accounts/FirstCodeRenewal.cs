@@ -1,4 +1,3 @@
-using Dapper;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>Somebody whom the password or a provider has shown to be the member.</summary>

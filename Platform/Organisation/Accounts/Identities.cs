@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Dapper;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>What messages outside the hub may do and what signing in takes, as the organisation has decided.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>A reset account that waits for somebody to confirm its owner, or that the reader confirmed within a day.</summary>

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Text.Json.Serialization;
-using Dapper;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

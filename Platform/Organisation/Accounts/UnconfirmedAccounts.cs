@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>An officer has had the account in hand, and no other has confirmed since who uses it.</summary>

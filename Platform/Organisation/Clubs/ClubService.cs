@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>The branch takes a club on: what the club does counts as the branch's activity from now on. By officers of the branch or above.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>工会, 共青团, 妇联. The names are stored; never rename one.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>How a claim compares with the roster. Words of the protocol.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>What a further column of the office's roster says about a member. It decides nothing in the hub.</summary>

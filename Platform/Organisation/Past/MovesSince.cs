@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>The nodes that have got another parent since some moment. It turns today's paths into those of that moment.</summary>

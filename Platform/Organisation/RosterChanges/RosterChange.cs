@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>What an officer changes about a person. The names are stored; never rename one.</summary>

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>Reads people and nodes for decisions. Throws where the database is away.</summary>

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Dapper;
 using Platform.Storage.Queries;
 
 namespace Platform.Organisation;

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>A roster on which somebody stood and no longer stands.</summary>

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Globalization;
-using Dapper;
 using Platform.Storage.Audit;
 using Platform.Storage.Journal;
 

@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>Tells somebody from the others of the same name in a list.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-
 namespace Platform.Organisation;
 
 /// <summary>Has those for whom a provider vouches sign in by turns. After a summons they come by the thousand.</summary>

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http;
 using Platform.Http;
 
 namespace Platform.Organisation;

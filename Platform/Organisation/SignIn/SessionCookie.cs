@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using Microsoft.AspNetCore.Http;
 using Platform.Http;
 
 namespace Platform.Organisation;

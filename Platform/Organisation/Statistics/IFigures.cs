@@ -1,5 +1,3 @@
-using Dapper;
-
 namespace Platform.Organisation;
 
 /// <summary>What one node adds to a figure by itself, without the nodes below it.</summary>

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
 using Platform.Http;
 using Platform.Organisation;
 

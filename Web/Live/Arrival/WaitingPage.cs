@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http;
 using Web.Hosting;
 
 namespace Web.Live;

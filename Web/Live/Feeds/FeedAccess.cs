@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
 using Modules.Meetings;
 using Platform.Http;
 using Platform.Organisation;

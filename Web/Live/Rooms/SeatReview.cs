@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Grains.Gatherings;
-using Microsoft.AspNetCore.Http;
 
 namespace Web.Live;
 
