@@ -30,7 +30,7 @@ internal sealed class MyDataFile(
                 )
             )
             .ToList();
-        foreach (var part in computed)
+        foreach (var part in computed.OrderBy(static it => it.Key, StringComparer.Ordinal))
         {
             var rows = await part.Rows(member, cancellation);
             parts.Add(Visible(new(part.Key, part.Title, rows.ToAsyncEnumerable), part.IsOpenToUnconfirmed));
