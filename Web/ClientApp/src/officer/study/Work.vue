@@ -34,6 +34,8 @@ const mayWrite = computed(
 )
 const lines = computed(() => (theirs.value ? difference(text.body, theirs.value.item.body) : []))
 
+// A new item is stored only once something has been typed.
+const saving = computed(() => (item.value || work.saving.value !== 'saved' ? work.saving.value : 'waits'))
 const state = computed(() => {
   const it = item.value
   if (!it) return t('study.desk.states.writing')
@@ -82,8 +84,8 @@ async function why(reason: string) {
       :title="text.title || t('study.desk.untitled')"
       testid="work-back"
     >
-      <p class="small quiet" role="status" data-testid="work-saved">
-        {{ state }} · {{ t(`study.desk.saving.${work.saving.value}`) }}
+      <p v-if="item || work.isNew" class="small quiet" role="status" data-testid="work-saved">
+        {{ state }} · {{ t(`study.desk.saving.${saving}`) }}
       </p>
     </BarHeader>
     <StateBlock

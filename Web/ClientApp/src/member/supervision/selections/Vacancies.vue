@@ -28,7 +28,7 @@ const own = useTemplateRef('own')
           <PostFacts :post="it" />
           <div v-if="it.takesApplications" class="row">
             <ApplyButton :id="it.id" :title="it.title" @done="own?.load()" />
-            <RouterLink v-if="session.governs" class="link" :to="`/org/selections/${it.id}`">{{
+            <RouterLink v-if="session.keeps" class="link" :to="`/org/selections/${it.id}`">{{
               $t('selections.recommend')
             }}</RouterLink>
           </div>
