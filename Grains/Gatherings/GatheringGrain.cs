@@ -12,7 +12,7 @@ namespace Grains.Gatherings;
 /// </summary>
 /// <remarks>
 /// Turns never overlap. Only the calls that carry sound and video interleave with them, and those commit nothing to the
-/// room's log.
+/// room's log. Load, Begin, Seal and Publish are not grain calls: <see cref="Turn"/> calls them back during a turn.
 /// </remarks>
 internal sealed class GatheringGrain(
     IGatheringStore store,

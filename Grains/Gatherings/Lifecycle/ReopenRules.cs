@@ -25,8 +25,8 @@ public static class ReopenRules
         };
 
     /// <summary>
-    /// Returns the deadline for reopening, by the system clock. ClosedAt is by the room's own clock, which ignores any
-    /// setting of the system clock during the meeting. ClockSet is how far the system clock is ahead of it.
+    /// Returns the deadline for reopening, by the system clock. A meeting keeps its own time, which does not jump if
+    /// somebody sets the server's clock. ClosedAt is in that time, and ClockSet is the offset to the system clock.
     /// </summary>
     public static DateTimeOffset? Until(GatheringTerms terms) => terms.ClosedAt + terms.ClockSet + ReopenWindow;
 }
