@@ -1,6 +1,6 @@
 import { get, post } from './http'
 import { RefusedError } from './refusal'
-import type { Ask, Say } from './schema'
+import type { OpenConsultation, Say } from './schema'
 import type { Ack, ConsultationTopic } from '@/shared/api/wire'
 
 export const TOPICS: ConsultationTopic[] = ['relation', 'activities', 'dues', 'development', 'care', 'other']
@@ -10,7 +10,7 @@ export const readDesk = (closed: boolean) => get('/api/consultations/desk', { cl
 export const readConsultation = (id: string) => get('/api/consultations/{id}', { id })
 export const readEntries = (id: string, after: number, count?: number) =>
   get('/api/consultations/{id}/log', { id, after, count })
-export const ask = (question: Ask) => post('/api/consultations', question)
+export const ask = (question: OpenConsultation) => post('/api/consultations', question)
 export const take = (id: string) => post('/api/consultations/{id}/take', {}, { id })
 export const handOver = (id: string, to: string) => post('/api/consultations/{id}/hand-over', { to }, { id })
 export const close = (id: string) => post('/api/consultations/{id}/close', {}, { id })
