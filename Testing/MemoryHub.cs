@@ -276,6 +276,13 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     public Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation) =>
         Read<RosterLine>(() => _gatherings[info.Id].Roster ??= [.. Members]);
 
+    /// <summary>It has no tree of organisations.</summary>
+    public Task<RosterPlacement?> GetPlacement(
+        GatheringInfo info,
+        DateTimeOffset openedAt,
+        CancellationToken cancellation
+    ) => Task.FromResult<RosterPlacement?>(null);
+
     public Task<IReadOnlyList<RosterLine>> Newcomers(
         string gathering,
         string[] members,

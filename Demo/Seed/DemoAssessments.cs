@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging.Abstractions;
+using Modules.Meetings;
 using Modules.Supervision;
 using Platform.Core;
 using Platform.Organisation;
@@ -259,7 +260,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
                     term,
                     Today.Year,
                     "到会率达到八成",
-                    new(ProofKind.Ratio, DutyQueries.Attendance.Id, Proof.NoOrigin, 800),
+                    new(ProofKind.Ratio, TurnoutFigures.LifeAttendance.Id, Proof.NoOrigin, 800),
                     secretary,
                     january
                 )

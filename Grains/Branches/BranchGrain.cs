@@ -1,157 +1,230 @@
+using Microsoft.Extensions.Logging;
 using Platform.Organisation;
 
 namespace Grains.Branches;
 
 /// <summary>
-/// Counts the members of a Party branch who are online, and pushes that count and change notices to the web nodes that
-/// show the branch's page, at most once a second. It stores nothing: web nodes renew their reports and watches as
-/// leases, which refills a new activation. No method awaits, so interleaved calls never see a partial change.
+/// The owner of what is live in one organisation. Web nodes report who is online, gatherings report its seats, and the
+/// grains below report their summaries. At most once a second it adds these up, reports the sum to the grain above, and
+/// pushes it to the web nodes that watch.
 /// </summary>
-internal sealed class BranchGrain(TimeProvider clock) : Grain, IBranchGrain
+/// <remarks>
+/// Reports go up and out without being awaited, so a slow or dead grain holds up no other. All calls interleave, which
+/// is safe because none awaits in the middle of a change. An idle grain stops its timer, and Orleans collects it.
+/// </remarks>
+internal sealed class BranchGrain(BranchPositions positions, TimeProvider clock, ILogger<BranchGrain> log)
+    : Grain,
+        IBranchGrain
 {
-    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan PushInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WatchLease = TimeSpan.FromSeconds(30);
 
-    private readonly Dictionary<string, (HashSet<string> Online, long RenewedAt)> _reports = [];
-    private readonly Dictionary<string, (IBranchObserver Observer, long RenewedAt)> _watchers = [];
+    /// <summary>After a move in the tree, the grain reports to its new parent within about this time.</summary>
+    private static readonly TimeSpan PositionLifetime = TimeSpan.FromSeconds(10);
+
+    private readonly Leases<IBranchObserver> _branchWatchers = new(clock, WatchLease);
+    private readonly Leases<IParticipationObserver> _participationWatchers = new(clock, WatchLease);
     private readonly HashSet<Notice> _notices = [];
-    private IGrainTimer? _timer;
-    private int? _lastPushedCount;
-    private int? _cachedCount;
+    private BranchPosition _position = BranchPosition.None;
+    private long? _positionReadAt;
+    private DateTimeOffset? _figuresChangedAt;
+    private int? _lastPushedOnline;
 
-    public Task Report(string webNode, string[] online)
+    private string Id => this.GetPrimaryKeyString();
+    private BranchState State => field ??= new(Id, clock);
+    private ReportTimer Timer =>
+        field ??= new(this, clock, ReportAndPush) { Slot = ReportTimer.SlotAtDepth(_position.Depth) };
+
+    public Task Report(string webNode, string[] online, bool areVisitors)
     {
-        _reports.Remove(webNode);
-        _cachedCount = null;
-        return ReportChanges(webNode, online, [], online.Length);
+        (areVisitors ? State.Visitors : State.Members).Remove(webNode);
+        NoteChange();
+        return ReportChanges(webNode, online, [], online.Length, areVisitors);
     }
 
-    /// <summary>
-    /// Updates a web node's report. Returns false if it then differs in size from the node's own
-    /// <paramref name="total"/>, so that the node sends the whole list again.
-    /// </summary>
-    public Task<bool> ReportChanges(string webNode, string[] connected, string[] disconnected, int total)
+    public Task<bool> ReportChanges(
+        string webNode,
+        string[] connected,
+        string[] disconnected,
+        int total,
+        bool areVisitors
+    )
     {
-        var members = _reports.Remove(webNode, out var report) ? report.Online : [];
-        members.UnionWith(connected);
-        members.ExceptWith(disconnected);
-        if (members.Count > 0)
-        {
-            _reports[webNode] = (members, clock.GetTimestamp());
-        }
-
-        if (connected.Length + disconnected.Length > 0)
-        {
-            _cachedCount = null;
-        }
-
-        return Task.FromResult(members.Count == total);
+        var listed = (areVisitors ? State.Visitors : State.Members).Update(webNode, connected, disconnected);
+        NoteChangeIf(connected.Length + disconnected.Length > 0);
+        return Task.FromResult(listed == total);
     }
 
-    public Task<BranchLive> Watch(string webNode, IBranchObserver observer)
-    {
-        var isFirstWatcher = _watchers.Count == 0;
-        _watchers[webNode] = (observer, clock.GetTimestamp());
-        _timer ??= this.RegisterGrainTimer(
-            static (grain, _) => grain.PushToWatchers(),
-            this,
-            new GrainTimerCreationOptions(PushInterval, PushInterval) { KeepAlive = true }
+    public Task ReportMeeting(RunningMeeting meeting) => NoteChangeIf(State.Meetings.Renew(meeting.Id, meeting));
+
+    public Task ReportMeetingEnded(string gathering) => NoteChangeIf(State.Meetings.Remove(gathering));
+
+    public Task ReportChild(BranchSummary child) =>
+        NoteChangeIf(
+            child.IsIdle ? State.Children.Remove(child.Figures.Node) : State.Children.Renew(child.Figures.Node, child)
         );
+
+    public Task NoteFiguresChanged()
+    {
+        _figuresChangedAt = clock.Now();
+        return NoteChangeIf(_participationWatchers.Count > 0);
+    }
+
+    // Without watchers the notice is not needed, because a page that opens later loads the current data.
+    public Task QueueNotice(Notice notice) => NoteChangeIf(_branchWatchers.Count > 0 && _notices.Add(notice));
+
+    public async Task<BranchLive> Watch(string webNode, IBranchObserver observer)
+    {
         // The page also shows membership figures, so have the counts grain report changes to them.
-        GrainFactory.GetGrain<ICountsGrain>(ICountsGrain.Key).Watch(this.GetPrimaryKeyString()).Ignore();
-        var live = GetLiveState();
+        GrainFactory.GetGrain<ICountsGrain>(ICountsGrain.Key).Watch(Id).Ignore();
+        var live = new BranchLive(Id, await GetOnlineCount(), clock.Now());
         // Only a sole, new watcher is sure to get the count from this call. Otherwise the next tick must still push a
         // change: the other watchers have not seen it, and a node that renews its lease ignores the result.
-        if (isFirstWatcher)
+        if (_branchWatchers.Count == 0)
         {
-            _lastPushedCount = live.Online;
+            _lastPushedOnline = live.Online;
         }
 
-        return Task.FromResult(live);
+        await NoteChangeIf(_branchWatchers.Renew(webNode, observer));
+        return live;
     }
 
-    public Task Unwatch(string webNode)
+    public Task Unwatch(string webNode) => NoteChangeIf(_branchWatchers.Remove(webNode));
+
+    public Task<ParticipationLive> WatchParticipation(string webNode, IParticipationObserver observer)
     {
-        _watchers.Remove(webNode);
-        return Task.CompletedTask;
+        NoteChangeIf(_participationWatchers.Renew(webNode, observer));
+        return Task.FromResult(State.ToParticipation(_position.IsBranch, _figuresChangedAt));
     }
 
-    public Task QueueNotice(Notice notice)
+    public Task UnwatchParticipation(string webNode) => NoteChangeIf(_participationWatchers.Remove(webNode));
+
+    public Task<int> GetOnlineCount()
     {
-        // Without watchers the notice is not needed, because a page that opens later loads the current data.
-        if (_watchers.Count > 0)
+        NoteChangeIf(State.RemoveExpired());
+        return Task.FromResult(State.Online);
+    }
+
+    // Names are not passed up the tree, so they are collected from the children when somebody asks.
+    public async Task<string[]> GetOnlineMembers(int levels)
+    {
+        await NoteChangeIf(State.RemoveExpired());
+        var below = await Task.WhenAll(
+            State
+                .Children.Values.Where(child => levels > 0 && child.OnlineAtHome > 0)
+                .Select(child => GetBranch(child.Figures.Node).GetOnlineMembers(levels - 1))
+        );
+        return
+        [
+            .. State
+                .Members.All.Union(State.Visitors.All)
+                .Union(below.SelectMany(static members => members))
+                .Order(StringComparer.Ordinal),
+        ];
+    }
+
+    /// <summary>Runs in the wave after a change, and every few seconds to renew the report.</summary>
+    private void ReportAndPush()
+    {
+        State.RemoveExpired();
+        _branchWatchers.RemoveExpired();
+        _participationWatchers.RemoveExpired();
+
+        var summary = State.Summarize(_position.IsBranch);
+        ReportToParent(summary);
+        PushToBranchPages(summary.Figures.Online);
+        PushToParticipationPages();
+
+        if (summary.IsIdle && State.Children.Count + _branchWatchers.Count + _participationWatchers.Count == 0)
         {
-            _notices.Add(notice);
+            Timer.Stop();
         }
-
-        return Task.CompletedTask;
-    }
-
-    public Task<string[]> GetOnlineMembers()
-    {
-        RemoveExpired(_reports, r => r.RenewedAt);
-        return Task.FromResult(DistinctMembers().Order(StringComparer.Ordinal).ToArray());
-    }
-
-    public Task<int> GetOnlineCount() => Task.FromResult(CountOnline());
-
-    /// <summary>Drops expired watchers and pushes what has changed. It runs only while there are watchers.</summary>
-    private Task PushToWatchers()
-    {
-        RemoveExpired(_watchers, w => w.RenewedAt);
-        if (_watchers.Count == 0)
+        else
         {
-            _notices.Clear();
-            _timer?.Dispose();
-            _timer = null;
-            return Task.CompletedTask;
+            RefreshPositionIfOld();
         }
+    }
 
-        var live = GetLiveState();
-        if (live.Online != _lastPushedCount)
+    private void ReportToParent(BranchSummary summary)
+    {
+        if (_position.Parent is { } parent)
         {
-            _lastPushedCount = live.Online;
-            foreach (var (observer, _) in _watchers.Values)
+            GetBranch(parent).ReportChild(summary).Ignore();
+        }
+    }
+
+    private void PushToBranchPages(int online)
+    {
+        foreach (var watcher in _branchWatchers.Values)
+        {
+            if (online != _lastPushedOnline)
             {
-                observer.Changed(live).Ignore();
+                watcher.Changed(new BranchLive(Id, online, clock.Now())).Ignore();
+            }
+
+            if (_notices.Count > 0)
+            {
+                watcher.Noticed(Id, [.. _notices]).Ignore();
             }
         }
 
-        if (_notices.Count > 0)
+        _lastPushedOnline = online;
+        _notices.Clear();
+    }
+
+    // A renewal pushes too, which repairs a push that was lost.
+    private void PushToParticipationPages()
+    {
+        ParticipationLive? live = null;
+        foreach (var watcher in _participationWatchers.Values)
         {
-            Notice[] notices = [.. _notices];
-            _notices.Clear();
-            foreach (var (observer, _) in _watchers.Values)
-            {
-                observer.Noticed(live.Node, notices).Ignore();
-            }
+            watcher.Changed(live ??= State.ToParticipation(_position.IsBranch, _figuresChangedAt)).Ignore();
+        }
+    }
+
+    private Task NoteChangeIf(bool hasChanged)
+    {
+        if (hasChanged)
+        {
+            NoteChange();
         }
 
         return Task.CompletedTask;
     }
 
-    private BranchLive GetLiveState() => new(this.GetPrimaryKeyString(), CountOnline(), clock.Now());
-
-    private int CountOnline()
+    private void NoteChange()
     {
-        RemoveExpired(_reports, r => r.RenewedAt);
-        return _cachedCount ??= _reports.Count == 1 ? _reports.Values.First().Online.Count : DistinctMembers().Count();
+        RefreshPositionIfOld();
+        Timer.NoteChange();
     }
 
-    // A member with devices on two web nodes counts once.
-    private IEnumerable<string> DistinctMembers() => _reports.Values.SelectMany(r => r.Online).Distinct();
-
-    private void RemoveExpired<T>(Dictionary<string, T> leases, Func<T, long> renewedAt)
+    // No report waits for the database. While it is away, the last known position holds.
+    private void RefreshPositionIfOld()
     {
-        foreach (
-            var webNode in leases
-                .Where(l => clock.GetElapsedTime(renewedAt(l.Value)) > Lease)
-                .Select(l => l.Key)
-                .ToList()
-        )
+        if (_positionReadAt is not { } readAt || clock.GetElapsedTime(readAt) >= PositionLifetime)
         {
-            leases.Remove(webNode);
-            _cachedCount = null;
+            _positionReadAt = clock.GetTimestamp();
+            ReadPosition().Ignore();
         }
     }
+
+    private async Task ReadPosition()
+    {
+        try
+        {
+            var position = await positions.Get(Id);
+            if (position != _position)
+            {
+                ReportToParent(BranchSummary.Idle(Id));
+                _position = position;
+                Timer.Slot = ReportTimer.SlotAtDepth(position.Depth);
+                Timer.NoteChange();
+            }
+        }
+        catch (Exception fault)
+        {
+            log.Fault(fault, $"Reading the position of {Id}", LogLevel.Warning);
+        }
+    }
+
+    private IBranchGrain GetBranch(string node) => GrainFactory.GetCachedGrain<IBranchGrain>(node);
 }

@@ -40,6 +40,7 @@ internal sealed class GatheringGrain(
     private RoomTimer Timer => field ??= new(this, OnTick);
     private RoomReader Reader => field ??= new(store, ServiceProvider);
     private SoundRecorder Recorder => field ??= new(ServiceProvider, journal, log);
+    private SeatReporter Seats => field ??= new(this, GrainFactory, clock, () => Turn.State);
     private FeedTraffic Traffic => field ??= new(() => Turn.State, () => Now, Recorder, clock);
     private VoteStepHandler VoteSteps => ServiceProvider.GetRequiredService<VoteStepHandler>();
 
@@ -302,6 +303,7 @@ internal sealed class GatheringGrain(
         }
 
         Timer.Start();
+        Seats.Follow(room);
         return room;
     }
 
@@ -330,6 +332,7 @@ internal sealed class GatheringGrain(
     public async ValueTask Publish(Room state, UnitOfWork work)
     {
         PushToRelays(state, work);
+        Seats.Follow(state);
         foreach (var (kind, only) in work.News)
         {
             GrainFactory

@@ -21,8 +21,16 @@ public static class GatheringTypes
     /// <summary>Whether it is a criticism and self-criticism meeting (生活会), whose log is confidential.</summary>
     public static bool IsLifeMeeting(this GatheringType type) => type is OrganisationalLife or DemocraticLife;
 
+    /// <summary>Whether the participation page names its topic. It never does for a 生活会 or a virtual branch.</summary>
+    public static bool ShowsTopicOutside(this GatheringType type, string host) =>
+        !type.IsLifeMeeting() && !OutsideTree.IsId(host);
+
     /// <summary>Whether the roster comes from the units attached by territory or by sector.</summary>
     public static bool SpansUnits(this GatheringType type) => type is GatheringType.Secretaries or JointActivity;
+
+    /// <summary>Whether it is part of the organisational life (组织生活) that a branch owes all its members.</summary>
+    public static bool IsOrganisationalLife(this GatheringType type) =>
+        type != Flash && !type.IsCommittee() && !type.SpansUnits();
 
     /// <summary>Whether the summoner chooses if the organisations below are included.</summary>
     public static bool HasScope(this GatheringType type) => type is Flash or Lesson or ThemeDay;

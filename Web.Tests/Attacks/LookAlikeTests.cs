@@ -76,7 +76,9 @@ public sealed class LookAlikeTests(HubServer hub) : IClassFixture<HubServer>
         var none = scene with { Gathering = TestGatherings.NewId() };
         using var caller = await hub.CallAsync(Tenant.OffRoster);
         using var socket = await HubSocket.OpenAsync(hub.Origin, caller.Token, hub.Origin);
-        string[] missing = method == "WatchBranch" ? ["\"b-none\"", "true"] : Rehearsals.Arguments(method, none);
+        string[] missing = method is "WatchBranch" or "WatchParticipation"
+            ? ["\"b-none\"", "true"]
+            : Rehearsals.Arguments(method, none);
         var (foreign, nothing) = (
             await socket.InvokeAsync(method, Rehearsals.Arguments(method, scene)),
             await socket.InvokeAsync(method, missing)

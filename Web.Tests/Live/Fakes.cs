@@ -200,6 +200,12 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation) =>
         throw new NotSupportedException();
 
+    public Task<RosterPlacement?> GetPlacement(
+        GatheringInfo info,
+        DateTimeOffset openedAt,
+        CancellationToken cancellation
+    ) => throw new NotSupportedException();
+
     public Task<IReadOnlyList<RosterLine>> Newcomers(
         string gathering,
         string[] members,

@@ -342,6 +342,31 @@ public sealed class GoldenTests
                     Counts
                 )
             ),
+        ["participation"] = static () =>
+        {
+            var seats = new SeatCounts(38, 33, 2, 31);
+            var meeting = new RunningMeeting(
+                "g-1",
+                "b-1",
+                "分拣党支部",
+                GatheringType.Flash,
+                "旺季排班",
+                At,
+                At.AddMinutes(30),
+                seats,
+                new RunningRound(null, At.AddMinutes(10))
+            );
+            return FakeOutlet.Text(
+                Events.Participation(
+                    new ParticipationLive(
+                        new LiveFigures("b-0", 40, 1, 1, null),
+                        [new LiveFigures("b-1", 33, 1, 1, seats)],
+                        [meeting],
+                        At
+                    )
+                )
+            );
+        },
         ["branch"] = static () => FakeOutlet.Text(Events.Branch(new BranchLive("b-1", 7, At))),
         ["news"] = static () =>
             FakeOutlet.Text(

@@ -403,6 +403,7 @@ public static class Rehearsals
                 or "Join"
                 or "Watch"
                 or "WatchBranch"
+                or "WatchParticipation"
                 or "WatchItem"
                 or "WatchPages"
                 or "TakeBack"
@@ -445,7 +446,7 @@ public static class Rehearsals
             "Excuse" => [gathering, $"\"{Tenant.NonRegistered.Id}\"", "\"出差\""],
             "Remind" => [gathering, $"\"{Tenant.Spare.Id}\""],
             "WatchRoster" => [gathering, "true"],
-            "WatchBranch" => [$"\"{Tenant.Branch}\"", "true"],
+            "WatchBranch" or "WatchParticipation" => [$"\"{Tenant.Branch}\"", "true"],
             "WatchItem" => [$"\"{scene.Study}\"", "true"],
             "WatchPages" => ["true"],
             "TakeBack" => [$"\"{scene.Study}\"", "1"],

@@ -315,6 +315,8 @@ public sealed class ActivityHub(
 
     public Task<IHubAnswer> WatchBranch(string? node, bool on) => pages.WatchBranch(Caller, node, on);
 
+    public Task<IHubAnswer> WatchParticipation(string? node, bool on) => pages.WatchParticipation(Caller, node, on);
+
     public Task<IHubAnswer> WatchItem(string? item, bool on) => pages.WatchStudyItem(Caller, item, on);
 
     /// <summary>Subscribes to the notices of <see cref="OpenPages"/>, for pages that change with what other people do.</summary>

@@ -60,6 +60,7 @@ public static class LiveServices
         services.AddSingleton<Visits>();
         services.AddSingleton<OnlineReports>();
         services.AddSingleton<BranchWatches>();
+        services.AddSingleton<ParticipationWatches>();
         services.AddSingleton<SessionWatch>();
         services.AddSingleton<RightsWatch>();
         services.AddSingleton<MetricCollector>();

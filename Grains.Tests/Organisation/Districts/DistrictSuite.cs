@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Grains.Tests.Supervision;
 using Grains.Tests.Support;
+using Modules.Meetings;
 using Modules.Registry;
 using Modules.Supervision;
 using Platform.Core;
@@ -146,7 +147,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
     }
 
     private Task<FigureParts> AttendanceAsync() =>
-        _it.Get<Catalogue>().Parts(DutyQueries.Attendance, Root, Period.From(Cycle.Quarter, _it.Today), 0);
+        _it.Get<Catalogue>().Parts(TurnoutFigures.LifeAttendance, Root, Period.From(Cycle.Quarter, _it.Today), 0);
 
     private async Task<DateTimeOffset> OldestAsOfAsync() =>
         (await _it.Get<Catalogue>().Figures(Root, Period.From(Cycle.Month, _it.Today).AndBefore().ElementAt(12))).AsOf;
@@ -172,7 +173,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
             await catalogue.Figures(root, quarter),
             await catalogue.Figures(root, quarter.Previous),
             await catalogue.Figures(root, quarter.Previous.Previous.Previous),
-            await catalogue.Parts(DutyQueries.Attendance, root, quarter.Previous, 0),
+            await catalogue.Parts(TurnoutFigures.LifeAttendance, root, quarter.Previous, 0),
             await _it.Get<AssessmentQueries>().Read(_it.Secretary, root.Id, Period.From(Cycle.HalfYear, _it.Today), 0),
             counts.Sum(static it => it.Branches),
             counts.Sum(static it => it.Members),

@@ -33,7 +33,7 @@ public abstract partial class DutySuite
         Assert.Null((await year.Cell(DutyIds.BranchMeeting, "2026-Q4")).Proof);
         Assert.Equal([OrganisationalLife], (await Ledger("2026")).SelectMany(static it => it.CountsAs));
         Assert.Equal(debrief, Assert.Single(await Ledger("2027")).Id);
-        Assert.Equal((8, 8), await Figure(year, DutyQueries.Attendance, "2026"));
+        Assert.Equal((8, 8), await Figure(year, TurnoutFigures.LifeAttendance, "2026"));
         Assert.Equal((2, 0), (await Attended("2026"), await Attended("2027")));
 
         Task<CommandOutcome> Enter(GatheringType type, string topic, int forYear) =>

@@ -47,7 +47,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             [true, true, false, false, false],
             (await year.Get<DutyQueries>().Gatherings([year.Branch.Id], Of("2026"))).Select(static it => it.Valid)
         );
-        Assert.Equal((7 + 31 + 30, 3 * 62), await Figure(year, DutyQueries.Attendance, "2026-Q1"));
+        Assert.Equal((7 + 31 + 30, 3 * 62), await Figure(year, TurnoutFigures.LifeAttendance, "2026-Q1"));
     }
 
     [Fact]

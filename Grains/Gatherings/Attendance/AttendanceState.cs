@@ -27,6 +27,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>How long a member stays inside without a device. Null until the meeting opens.</summary>
     public TimeSpan? Grace { get; set; }
 
+    /// <summary>The counts by organisation. Null unless the gathering has been open in this activation.</summary>
+    public SeatTally? Seats { get; private set; }
+
     /// <summary>How many Party members of the roster are inside.</summary>
     public int MembersInside { get; private set; }
 
@@ -44,6 +47,16 @@ public sealed class AttendanceState(bool inLifeGroup = false)
             AttendeeChanged?.Invoke(who);
             _expected += line.Expected ? 1 : 0;
             _eligible += line.Eligible ? 1 : 0;
+        }
+    }
+
+    /// <summary>Starts counting the seats by organisation. Call it once the roster is loaded.</summary>
+    public void CountSeats(RosterPlacement placement)
+    {
+        Seats = new SeatTally(placement);
+        foreach (var who in _people.Values.Where(static who => who.Expected))
+        {
+            Seats.Add(who);
         }
     }
 
@@ -333,6 +346,11 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         {
             _present += (who.Presence == Presence.Present ? 1 : 0) - (was == Presence.Present ? 1 : 0);
             _excused += (who.Presence == Presence.Excused ? 1 : 0) - (was == Presence.Excused ? 1 : 0);
+        }
+
+        if (who.Expected)
+        {
+            Seats?.Update(who, was, wasInside);
         }
 
         _changed.Add(who.Member);

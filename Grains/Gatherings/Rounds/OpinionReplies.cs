@@ -1,3 +1,5 @@
+using Platform.Organisation;
+
 namespace Grains.Gatherings;
 
 /// <summary>An opinion with a promise, and what has become of it. Those who were there see the reply's names.</summary>
@@ -16,7 +18,8 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     public static Sql IsOpenPromise =>
         $"r.owner is not null and (r.outcome is null or r.outcome = 'Planned') and {IsLatest}";
 
-    private static Sql IsLatest =>
+    /// <summary>SQL condition: no later version has replaced the reply <c>r</c>.</summary>
+    public static Sql IsLatest =>
         $"r.version = (select max(l.version) from opinion_reply l where l.gathering = r.gathering and l.opinion = r.opinion)";
 
     /// <summary>
@@ -76,8 +79,9 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     /// <param name="isOver">
     /// The meeting has ended, so its participants are notified instead of seeing the reply arrive.
     /// </param>
-    public static Changes Add(string gathering, string opinion, OpinionReply reply, bool isOver)
+    public static Changes Add(GatheringInfo info, string opinion, OpinionReply reply, bool isOver)
     {
+        var gathering = info.Id;
         var changes = new Changes()
             .Must(
                 $"""
@@ -87,7 +91,8 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
                 on conflict do nothing
                 """
             )
-            .Audit(RoundActions.Reply, gathering, $"{opinion} {reply.Kind}");
+            .Audit(RoundActions.Reply, gathering, $"{opinion} {reply.Kind}")
+            .NotifyParticipation(NodePaths.Upwards(info.NodePath));
         return isOver
             ? changes.May(PromiseNotices.Add(gathering, opinion, $"{reply.Version}", reply.At, rings: false))
             : changes;
@@ -101,6 +106,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     {
         var (gathering, opinion) = (promise.Gathering, promise.Opinion);
         var attended = await database.Query<string>(PromiseNotices.Attended(gathering));
+        var path = await database.First<string>($"select node_path from gathering where id = {gathering}");
         // Must fails the command if a newer reply exists; May can change no row. The inbox notification is added once
         // for each version, outcome and date.
         var notice = new Notice(NoticeKinds.Answered, gathering);
@@ -129,7 +135,8 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
                     rings: true
                 )
             )
-            .NotifyEach([.. attended.Select(member => new MemberNotice(member, notice))]);
+            .NotifyEach([.. attended.Select(member => new MemberNotice(member, notice))])
+            .NotifyParticipation(NodePaths.Upwards(path ?? ""));
     }
 
     private Task<IReadOnlyList<ReplyRow>> Read(Sql which) =>

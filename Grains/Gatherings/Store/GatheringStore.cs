@@ -126,6 +126,12 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
     }
 
+    public Task<RosterPlacement?> GetPlacement(
+        GatheringInfo info,
+        DateTimeOffset openedAt,
+        CancellationToken cancellation
+    ) => new RosterUnits(database).Read(info.Id, info.Node, info.Type, openedAt, cancellation);
+
     /// <summary>Builds lines for the invited among these members. Invitation reads the aliases g and m.</summary>
     public Task<IReadOnlyList<RosterLine>> Newcomers(
         string gathering,

@@ -27,6 +27,9 @@ public interface IGatheringStore
     /// <summary>Returns the roster. The first call stores it from the current memberships, for good.</summary>
     Task<IReadOnlyList<RosterLine>> FreezeRoster(GatheringInfo info, CancellationToken cancellation);
 
+    /// <summary>Returns for which organisation each person on the roster counts, or null if the host is unknown.</summary>
+    Task<RosterPlacement?> GetPlacement(GatheringInfo info, DateTimeOffset openedAt, CancellationToken cancellation);
+
     /// <summary>
     /// Some gatherings, such as a joint activity (联合活动), add people to the roster only when they arrive. This
     /// builds the lines for those of the members who are invited, and stores nothing.

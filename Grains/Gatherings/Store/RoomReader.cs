@@ -47,6 +47,7 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         if (room.IsOpen)
         {
             room.Attendance.Grace = (await VoteStore.Policy(room.HeldAt)).Grace;
+            await ReadPlacement(room, room.HeldAt, cancellation);
         }
 
         // Loading marked roster lines as changed. Discard those marks, because nothing is new.
@@ -70,10 +71,14 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         room.Attendance.Grace = (await VoteStore.Policy(now)).Grace;
         room.Attendance.Load(await store.FreezeRoster(room.Info, CancellationToken.None));
         await LoadExcusesAndRules(room, CancellationToken.None);
+        await ReadPlacement(room, now, CancellationToken.None);
     }
 
-    public async Task ReadForReopening(Room room) =>
+    public async Task ReadForReopening(Room room)
+    {
         room.Attendance.Grace = (await VoteStore.Policy(room.HeldAt)).Grace;
+        await ReadPlacement(room, room.HeldAt, CancellationToken.None);
+    }
 
     /// <summary>Reads what the commands need, and returns the lines of senders who are to be put on the roster.</summary>
     public async ValueTask<IReadOnlyList<RosterLine>> ReadFor(Room room, RoomCommand[] commands)
@@ -164,6 +169,14 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
         {
             room.Log.Load(entry);
             room.Earnings.LoadMessage(entry);
+        }
+    }
+
+    private async Task ReadPlacement(Room room, DateTimeOffset openedAt, CancellationToken cancellation)
+    {
+        if (await store.GetPlacement(room.Info, openedAt, cancellation) is { } placement)
+        {
+            room.Attendance.CountSeats(placement);
         }
     }
 

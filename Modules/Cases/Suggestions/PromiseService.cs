@@ -63,7 +63,7 @@ internal sealed class PromiseService(
             // Nothing outlasts a trial, and what members founded has no desk that a late case could go up from.
             if (!reply.IsPromise || info.Trial || OutsideTree.IsOutside(info.NodePath))
             {
-                return changes.Then(OpinionReplies.Add(info.Id, id, reply, isOver));
+                return changes.Then(OpinionReplies.Add(info, id, reply, isOver));
             }
 
             var filing = new NewCase(
@@ -80,7 +80,7 @@ internal sealed class PromiseService(
             return changes.Then(
                 await cases.File(CaseCaller.Hub, filing, now, file =>
                     Promise(file, info, opinion.Text, reply)
-                        .Then(OpinionReplies.Add(info.Id, id, reply with { Case = file.Id }, isOver))
+                        .Then(OpinionReplies.Add(info, id, reply with { Case = file.Id }, isOver))
                 )
             );
         });

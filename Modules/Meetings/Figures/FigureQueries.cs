@@ -33,6 +33,18 @@ public sealed class FigureQueries(HubDatabase database) : IFeature
     internal static Sql CountEligible =>
         $"(select count(*) from roster_line r where r.gathering = g.id and r.eligible = 1)";
 
+    /// <summary>A condition on the gathering <c>g</c>: it took place and is over. A void one has another state.</summary>
+    /// <remarks>Without <c>|| ''</c>, SQLite goes by the state's index through every meeting that is over.</remarks>
+    internal static Sql IsHeld => $"g.state || '' in ('Closed', 'Signed') and g.trial = 0";
+
+    /// <summary>The <see cref="Presence"/> of the roster line <c>r</c>.</summary>
+    internal static Sql PresenceOfLine =>
+        $"""
+            case when {FirstMark} is not null then 'Present'
+                when (select 1 from excuse e where e.gathering = r.gathering and e.member = r.member) = 1 then 'Excused'
+                else 'Absent' end
+            """;
+
     // As `exists`, PostgreSQL plans this for a meeting of average size, and then compares every line with every mark.
     private static Sql FirstMark =>
         $"(select 1 from attendance_mark a where a.gathering = r.gathering and a.member = r.member and a.inside = 1 limit 1)";

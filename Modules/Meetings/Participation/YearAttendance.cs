@@ -223,9 +223,8 @@ public sealed class YearAttendance(
             .. Enum.GetValues<GatheringType>().Where(static it => it.IsCommittee()).Select(static it => $"{it}"),
         ];
         string[] hosts = [.. own, .. above];
-        // Found by host and year. Without `|| ''`, SQLite goes through every meeting that is over.
         Sql counts = $"""
-            g.node in {hosts} and g.state || '' in ('Closed', 'Signed') and g.trial = 0
+            g.node in {hosts} and {FigureQueries.IsHeld}
                 and {CountedYear.Is(year, $"g.opened_at", $"g.for_year", calendar)}
                 and g.opened_at < {EndOf(node, year.Next)}
                 and (g.node in {own} or not (g.type in {ofCommittees}))

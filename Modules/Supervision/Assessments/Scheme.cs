@@ -1,3 +1,5 @@
+using Modules.Meetings;
+
 namespace Modules.Supervision;
 
 /// <summary>Something that an organisation is assessed by.</summary>
@@ -19,7 +21,7 @@ internal sealed record Scheme(long Version, string Since, string Source, Criteri
         [
             new("产业有特色", 10, []),
             new("班子有合力", 20, [AssessmentFigures.PostsFilled.Id, DutyQueries.CommitteeMeetings.Id]),
-            new("党员有活力", 20, [DutyQueries.Attendance.Id]),
+            new("党员有活力", 20, [TurnoutFigures.LifeAttendance.Id]),
             new("运转有机制", 30, [DutyQueries.Duties.Id]),
             new("工作有保障", 10, [DutyQueries.DuesSettled.Id]),
             new("群众有口碑", 10, []),

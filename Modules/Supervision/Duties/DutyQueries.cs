@@ -19,16 +19,6 @@ internal sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : 
         Part = OptionalPart.Records,
     };
 
-    public static readonly Definition Attendance = new(
-        "attendance",
-        "到会率",
-        "Attendance",
-        "本期已签署的组织生活中实到的党员人次",
-        "Party members present at the period's signed gatherings",
-        "应到的党员人次（含请假；不含闪聚、支委会和党委会）",
-        "Party members expected, the excused among them; without flash gatherings and committee meetings"
-    );
-
     public static readonly Definition CommitteeMeetings = new(
         "committeeMeetings",
         "支委会召开率",
@@ -57,7 +47,7 @@ internal sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : 
 
     public int Position => 50;
 
-    public IReadOnlyList<Definition> Defines { get; } = [Duties, Attendance, CommitteeMeetings, DuesSettled];
+    public IReadOnlyList<Definition> Defines { get; } = [Duties, CommitteeMeetings, DuesSettled];
 
     /// <summary>A condition: the organisation had a valid gathering (有效组织生活) in the period.</summary>
     public Sql HadValidGathering(Sql node, Period period) =>
@@ -120,10 +110,6 @@ internal sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : 
         Sql owed =
             $"count(case when d.state = 'Done' then 1 end), count(*) from node n cross join duty d where d.node = n.id and {Ends(period)} and {State} not in ('NotOwed', 'Unmeasured')";
         Sql ofCommittee = $"{owed} and d.duty = {DutyIds.CommitteeMeeting}";
-        Sql present = $"""
-            cast(sum(h.present) as bigint), cast(sum(h.expected) as bigint) from node n cross join held h
-            where h.node = n.id and {Opened(period)} and h.signed = 1 and h.tallied = 1 and h.expected > 0
-            """;
         Sql settled = $"""
             cast(sum(d.have) as bigint), cast(sum(d.needs) as bigint) from node n cross join duty d
             where d.node = n.id and {Ends(period)} and d.duty = 'dues' and d.needs > 0
@@ -131,7 +117,6 @@ internal sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : 
         var counted =
             figure == Duties ? owed
             : figure == CommitteeMeetings ? ofCommittee
-            : figure == Attendance ? present
             : settled;
         var rows = await database.Query<(string Node, string Path, long Numerator, long Denominator)>(
             $"select n.id, n.path, {counted} and {stretch.Holds} group by n.path, n.id",

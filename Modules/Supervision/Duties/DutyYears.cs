@@ -89,6 +89,7 @@ internal sealed class DutyYears(
     DutyQueries duties,
     DutyPlans plans,
     Backfills backfills,
+    TurnoutFigures turnouts,
     Responsible responsible,
     WorkingDays workingDays,
     HubCalendar calendar,
@@ -134,11 +135,9 @@ internal sealed class DutyYears(
                 versions.All.Reverse().SelectMany(static it => it.Duties).TakeWhile(it => it.Id != its.Key.Id).Count()
             )
             .Select(its => Row(its.Last().Rule, [.. its.Select(it => Cell(it.Rule, it.Period)).Select(Marked)]));
-        var attended = held.Where(it =>
-                it is { Signed: true, Tallied: true }
-                && year.Holds(CountedYear.Day(it.ForYear, calendar.DateOf(it.OpenedAt)))
-            )
-            .ToList();
+        var (present, expected) = NodeShare.Sum(
+            await turnouts.Shares(TurnoutFigures.LifeAttendance, node.Path, year, CancellationToken.None)
+        );
         return new DutyYear(
             node.Id,
             node.Name,
@@ -157,11 +156,7 @@ select min(at) from (select created_at as at from node where id = {node.Id}
                 .Year,
             now,
             DutyList.Done(lines),
-            new Ratio(
-                DutyQueries.Attendance,
-                attended.Sum(static it => it.Present),
-                attended.Sum(static it => it.Expected)
-            ),
+            new Ratio(TurnoutFigures.LifeAttendance, present, expected),
             [.. rows],
             node.EndedAt is null
                 && (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(actor.Member),

@@ -88,6 +88,7 @@ internal sealed class GatheringJudge(
     BranchPeople people,
     GatheringQueries gatherings,
     FigureQueries figures,
+    RosterUnits units,
     HubCalendar calendar
 ) : IFeature
 {
@@ -149,10 +150,7 @@ internal sealed class GatheringJudge(
             gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt))),
             IsLongEnough(gathering, versions)
         );
-        var (isSigned, isTallied) = (
-            gathering.State == GatheringState.Signed,
-            gathering.Type != GatheringType.Flash && !gathering.Type.IsCommittee() && !gathering.Type.SpansUnits()
-        );
+        var (isSigned, isTallied) = (gathering.State == GatheringState.Signed, gathering.Type.IsOrganisationalLife());
         var rows = new Dictionary<string, HeldGathering>();
         var all = await Counted(gathering) ?? TurnoutOf(roster, came);
         var isOwn = gathering.Host is Hosted.Branch or Hosted.Group;
@@ -249,14 +247,20 @@ internal sealed class GatheringJudge(
             ),
         ];
 
-    private Task<IReadOnlyList<Expected>> Roster(DutyGathering gathering) =>
-        database.Query<Expected>(
-            $"""
-            select r.member, r.relation,
-                coalesce(({RosterAsItWas.BranchOf($"r.member", gathering.OpensAt)}), '') as branch
-            from roster_line r where r.gathering = {gathering.Id} and r.expected = 1
-            """
+    /// <summary>The branch is empty for those who count for a level above the branches.</summary>
+    private async Task<IReadOnlyList<Expected>> Roster(DutyGathering gathering)
+    {
+        var lines = await database.Query<(string Member, Relation Relation)>(
+            $"select member, relation from roster_line where gathering = {gathering.Id} and expected = 1"
         );
+        var placement = await units.Read(gathering.Id, gathering.Node, gathering.Type, gathering.OpensAt);
+        return [.. lines.Select(it => new Expected(it.Member, it.Relation, BranchOf(it.Member)))];
+
+        string BranchOf(string member) =>
+            placement?.UnitOf(member).Branch is { Kind: NodeKind.Branch or NodeKind.JointBranch } branch
+                ? branch.Id
+                : "";
+    }
 
     /// <summary>
     /// The turnout of each branch's own people. A club and a joint activity expect nobody of a branch, so all its

@@ -13,6 +13,16 @@ public static class BranchPages
         return ChangesWorklist(kind) ? changes.NotifyWorklist(node) : changes;
     }
 
+    /// <summary>After the commit, has the open participation pages of these organisations read their figures again.</summary>
+    public static Changes NotifyParticipation(this Changes changes, IReadOnlyCollection<string> nodes) =>
+        changes.AfterCommit(grains =>
+        {
+            foreach (var node in nodes)
+            {
+                grains.GetCachedGrain<IBranchGrain>(node).NoteFiguresChanged().Ignore();
+            }
+        });
+
     /// <summary>Whether a change of this kind may also add an item to the officers' worklist.</summary>
     private static bool ChangesWorklist(string kind) =>
         kind

@@ -50,11 +50,11 @@ public static class RosterAsItWas
 
     /// <summary>Selects the <c>member</c> and <c>kind</c> of those who took part there by a card, or in a virtual branch.</summary>
     public static Sql Visitors(Sql nodes, DateTimeOffset at) =>
-        $"""
-            select visit.member, visit.kind from membership visit
-            where visit.node in ({nodes}) and visit.kind not in ('Home', 'Seat')
-                and visit.since <= {at} and (visit.until is null or visit.until > {at})
-            """;
+        $"select visit.member, visit.kind from membership visit where visit.node in ({nodes}) and {IsVisit(at)}";
+
+    /// <summary>Selects each <c>member</c> of these with every <c>node</c> where they were such a visitor.</summary>
+    public static Sql VisitsOf(string[] members, DateTimeOffset at) =>
+        $"select visit.member, visit.node from membership visit where visit.member in {members} and {IsVisit(at)}";
 
     /// <summary>The node on whose roster somebody stood. A wrong branch that was corrected was never theirs.</summary>
     /// <param name="member">The name under which the statement knows its row of <c>member</c>.</param>
@@ -180,6 +180,9 @@ public static class RosterAsItWas
                 where (part.id = b.id or (part.parent = b.id and part.kind = 'Group'))
                     and m.created_at < {now.AddDays(-1)})
             """;
+
+    private static Sql IsVisit(DateTimeOffset at) =>
+        $"visit.kind not in ('Home', 'Seat') and visit.since <= {at} and (visit.until is null or visit.until > {at})";
 
     private static Sql WasThereBefore(DateTimeOffset at, DateOnly day)
     {

@@ -47,6 +47,19 @@ public static class TreeAsItWas
                 order by was.version limit 1), {node}.parent)
             """;
 
+    /// <summary>
+    /// Selects the <c>id</c>, <c>parent</c>, <c>kind</c> and <c>name</c> of these nodes and of all that stood above them
+    /// at that moment. Kind and name are today's.
+    /// </summary>
+    public static Sql WithAncestors(string[] nodes, DateTimeOffset at) =>
+        $"""
+            with recursive up (id, parent, kind, name) as (
+                select n.id, {ParentOf($"n", $"{at}")}, n.kind, n.name from node n where n.id in {nodes}
+                union
+                select n.id, {ParentOf($"n", $"{at}")}, n.kind, n.name from up join node n on n.id = up.parent)
+            select id, parent, kind, name from up
+            """;
+
     /// <summary>Selects the node and every group that has ever been its own.</summary>
     public static Sql Parts(string node) =>
         $"""

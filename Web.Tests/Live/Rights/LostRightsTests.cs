@@ -19,7 +19,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
     private const string ChatNotice = "\"kind\":\"chat\"";
 
     public static TheoryData<string> Subscribing { get; } =
-    ["Hello", "Join", "Watch", "WatchRoster", "WatchBranch", "WatchItem", "Listen"];
+    ["Hello", "Join", "Watch", "WatchRoster", "WatchBranch", "WatchParticipation", "WatchItem", "Listen"];
 
     private HubServer Hub => nodes.Hub;
     private HubDatabase Database => Hub.Services.GetRequiredService<HubDatabase>();
@@ -306,7 +306,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
             "Hello" => [new { }],
             "Join" or "Watch" => [room, null, null],
             "WatchRoster" => [room, true],
-            "WatchBranch" => [Tenant.Branch, true],
+            "WatchBranch" or "WatchParticipation" => [Tenant.Branch, true],
             "WatchItem" => [item, true],
             _ => [room, "text"],
         };
@@ -327,7 +327,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await (
             method switch
             {
-                "Hello" => Hub.OpenAsync(words),
+                "Hello" or "WatchParticipation" => Hub.OpenAsync(words),
                 "WatchRoster" => secretary.DoAsync("Excuse", room, Tenant.Member.Id, words),
                 "WatchBranch" => Hub
                     .GrainFactory.GetGrain<IBranchGrain>(Tenant.Branch)

@@ -1,6 +1,7 @@
 using System.Net;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
+using Modules.Meetings;
 using Modules.Supervision;
 using Platform.Core;
 using Platform.Organisation;
@@ -234,7 +235,7 @@ public sealed class EndedOrganisationTests(HubServer hub) : IClassFixture<HubSer
             var row = await hub.Services.GetRequiredService<IOrganisationStore>().Node(node, default);
             var ratios = await hub
                 .Services.GetRequiredService<Catalogue>()
-                .Count([DutyQueries.Attendance], row!, period);
+                .Count([TurnoutFigures.LifeAttendance], row!, period);
             return (ratios[0].Numerator, ratios[0].Denominator);
         }
     }

@@ -19,6 +19,9 @@ public interface IActivityClient
 
     /// <summary>The number of a branch's members who are online has changed.</summary>
     Task Branch(BranchLive branch);
+
+    /// <summary>Who is online and meeting in an organisation, and in each one directly below it.</summary>
+    Task Participation(ParticipationLive participation);
     Task News(NewsEvent news);
     Task Points(PointsEvent points);
 

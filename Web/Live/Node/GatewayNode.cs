@@ -2,6 +2,7 @@ using System.Runtime;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Platform.Http;
+using Platform.Organisation;
 using Platform.Sockets;
 
 namespace Web.Live;
@@ -23,6 +24,7 @@ public sealed class GatewayNode(
     Visits visits,
     OnlineReports online,
     BranchWatches branches,
+    ParticipationWatches participation,
     SessionWatch sessions,
     RightsWatch rights,
     WebNodeFigures figures,
@@ -41,8 +43,8 @@ public sealed class GatewayNode(
     public static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(250);
     public const int TicksPerSecond = 4;
 
-    /// <summary>How often the reports of who is online and the watches on branches are renewed in full.</summary>
-    public const int TicksPerRenewal = 40;
+    /// <summary>How often the reports of who is online and the watches on branches are renewed.</summary>
+    private static readonly int TicksPerRenewal = (int)(BranchReports.RenewEvery / TickInterval);
     private static readonly TimeSpan MaxDrain = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -65,6 +67,7 @@ public sealed class GatewayNode(
         connections.DeviceConnected += visits.RecordConnection;
         connections.MemberChanged += online.Changed;
         connections.Left += branches.Unwatch;
+        connections.Left += participation.Unwatch;
         connections.Left += reflections.Unwatch;
         sessions.Start();
         meter.ShowPace(() => relays.All.Max(static relay => (long?)relay.Fan.Interval) ?? 0);
@@ -82,6 +85,7 @@ public sealed class GatewayNode(
         var checkingReflections = Task.CompletedTask;
         var checkingRights = Task.CompletedTask;
         var registeringPolls = Task.CompletedTask;
+        var nextRenewal = 0L;
         for (var tick = 0L; ; tick++)
         {
             // Pace sets how often rooms send, from the node's load. Heavy background work gets only the time that the
@@ -123,7 +127,9 @@ public sealed class GatewayNode(
                 // A duty that hangs must not be started over and over, nor hold up the sweep.
                 if (grainDuties.IsCompleted)
                 {
-                    grainDuties = RunGrainDuties(renewal: tick % TicksPerRenewal == 0);
+                    var isRenewal = tick >= nextRenewal;
+                    nextRenewal = isRenewal ? tick + TicksPerRenewal : nextRenewal;
+                    grainDuties = RunGrainDuties(isRenewal);
                 }
 
                 _ = Try("readers", () => readers.Report());
@@ -175,6 +181,7 @@ public sealed class GatewayNode(
         if (renewal)
         {
             await Try("branches", branches.Renew);
+            await Try("participation", participation.Renew);
             Try("actors", () => actors.Sweep(connections.IsConnected));
         }
     }

@@ -4,18 +4,18 @@ using Microsoft.Extensions.Logging;
 namespace Web.Live;
 
 /// <summary>
-/// Reports to each organisation's grain which of its members are connected to this web node. A member counts for every
-/// organisation that they belong to and for all above those. A report is sent at most once a second after a change, and
-/// every ten seconds in any case. It names only who came and went, unless a call has failed or the grain has lost
-/// count; then the whole set is sent. Here <c>node</c> is an organisation's id, and <c>options.Node</c> is the web node's name.
+/// Reports to each organisation's grain which of its members are connected to this web node. A member is reported at
+/// their home only, and the grains add the numbers up the tree. A report is sent at most once a second after a change, and
+/// every few seconds in any case. It names only who came and went, unless a call has failed or the grain has lost
+/// count; then the whole set is sent. Here a <c>Node</c> is an organisation's id, and <c>options.Node</c> is the web node's name.
 /// </summary>
 public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogger<OnlineReports> logger)
 {
     /// <summary>Reports are sent in groups of this size, so that the calls share network packets.</summary>
     private const int MaxConcurrentReports = 64;
 
-    private readonly Dictionary<string, Branch> _branches = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, HashSet<string>> _organisationsByMember = new(StringComparer.Ordinal);
+    private readonly Dictionary<Place, Branch> _branches = [];
+    private readonly Dictionary<string, HashSet<Place>> _organisationsByMember = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 
     public void Changed(LiveConnection connection, bool online)
@@ -38,17 +38,17 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         }
     }
 
-    private void SetOrganisations(string member, HashSet<string> current)
+    private void SetOrganisations(string member, HashSet<Place> current)
     {
         var before = _organisationsByMember.GetValueOrDefault(member) ?? [];
-        foreach (var node in before.Where(node => !current.Contains(node)))
+        foreach (var place in before.Where(place => !current.Contains(place)))
         {
-            Changed(node, member, online: false);
+            Changed(place, member, online: false);
         }
 
-        foreach (var node in current.Where(node => !before.Contains(node)))
+        foreach (var place in current.Where(place => !before.Contains(place)))
         {
-            Changed(node, member, online: true);
+            Changed(place, member, online: true);
         }
 
         if (current.Count == 0)
@@ -61,17 +61,21 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         }
     }
 
-    private static HashSet<string> GetOrganisations(Actor actor) =>
-        [
-            .. actor
-                .Memberships.Select(static m => m.Path)
-                .Prepend(actor.Path)
-                .SelectMany(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)),
-        ];
-
-    private void Changed(string node, string member, bool online)
+    /// <summary>The member's home, and each organisation that they visit or that is above such a one, but not above their home.</summary>
+    private static HashSet<Place> GetOrganisations(Actor actor)
     {
-        var branch = CollectionsMarshal.GetValueRefOrAddDefault(_branches, node, out _) ??= new Branch();
+        var homes = NodePaths.Upwards(actor.Path);
+        var visited = actor.Memberships.SelectMany(static it => NodePaths.Upwards(it.Path)).Except(homes);
+        return
+        [
+            .. homes.Take(1).Select(static node => new Place(node, IsVisit: false)),
+            .. visited.Select(static node => new Place(node, IsVisit: true)),
+        ];
+    }
+
+    private void Changed(Place place, string member, bool online)
+    {
+        var branch = CollectionsMarshal.GetValueRefOrAddDefault(_branches, place, out _) ??= new Branch();
         _ = online ? branch.Online.Add(member) : branch.Online.Remove(member);
         (branch.Moved ??= []).Add(member);
     }
@@ -79,7 +83,7 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
     /// <summary>Reports the branches that changed, or all of them.</summary>
     public async Task Report(bool all)
     {
-        KeyValuePair<string, Branch>[] due;
+        KeyValuePair<Place, Branch>[] due;
         lock (_gate)
         {
             due = [.. _branches.Where(it => all || it.Value.Moved is not null || !it.Value.IsKnown)];
@@ -91,15 +95,15 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
         }
     }
 
-    private async Task Report(string node, Branch branch)
+    private async Task Report(Place place, Branch branch)
     {
         try
         {
-            var isGrainUpToDate = branch.IsKnown && await ReportChanges(node, branch);
+            var isGrainUpToDate = branch.IsKnown && await ReportChanges(place, branch);
             if (!isGrainUpToDate)
             {
                 branch.IsKnown = false;
-                await ReportAllMembers(node, branch);
+                await ReportAllMembers(place, branch);
             }
 
             branch.IsKnown = true;
@@ -107,42 +111,45 @@ public sealed class OnlineReports(LiveOptions options, ILiveGrains grains, ILogg
             {
                 if (branch is { Online.Count: 0, Moved: null })
                 {
-                    _branches.Remove(node);
+                    _branches.Remove(place);
                 }
             }
         }
         catch (Exception fault)
         {
-            logger.Fault(fault, $"Reporting who is online in {node}", LogLevel.Warning);
+            logger.Fault(fault, $"Reporting who is online in {place.Node}", LogLevel.Warning);
             branch.IsKnown = false;
         }
     }
 
-    private Task<bool> ReportChanges(string node, Branch branch)
+    private Task<bool> ReportChanges(Place place, Branch branch)
     {
         lock (_gate)
         {
             var changedByIsOnline = (branch.Moved ?? []).ToLookup(branch.Online.Contains);
             branch.Moved = null;
             return grains
-                .Branch(node)
+                .Branch(place.Node)
                 .ReportChanges(
                     options.Node,
                     [.. changedByIsOnline[true]],
                     [.. changedByIsOnline[false]],
-                    branch.Online.Count
+                    branch.Online.Count,
+                    place.IsVisit
                 );
         }
     }
 
-    private Task ReportAllMembers(string node, Branch branch)
+    private Task ReportAllMembers(Place place, Branch branch)
     {
         lock (_gate)
         {
             branch.Moved = null;
-            return grains.Branch(node).Report(options.Node, [.. branch.Online]);
+            return grains.Branch(place.Node).Report(options.Node, [.. branch.Online], place.IsVisit);
         }
     }
+
+    private readonly record struct Place(string Node, bool IsVisit);
 
     private sealed class Branch
     {

@@ -11,6 +11,7 @@ namespace Web.Live;
 public sealed class PageService(
     ActorReader actors,
     BranchWatches branches,
+    ParticipationWatches participation,
     ReflectionWatches reflections,
     ReadingReports reading,
     InboxService inbox,
@@ -41,6 +42,29 @@ public sealed class PageService(
         return live is not null
             ? new BranchWatched(live)
             : new BranchWatched(null) { Refusal = CommonRefusals.NotFound };
+    }
+
+    /// <summary>Starts or stops the <c>participation</c> events of an organisation. The first is sent at once.</summary>
+    public async Task<IHubAnswer> WatchParticipation(LiveConnection caller, string? node, bool on)
+    {
+        if (!Shape.Id(node))
+        {
+            return new Done(CommonRefusals.Invalid);
+        }
+
+        if (!on)
+        {
+            participation.Unwatch(caller, node);
+            return new Done();
+        }
+
+        if (await participation.Watch(caller, await actors.Get(caller), node) is not { } live)
+        {
+            return new Done(CommonRefusals.NotFound);
+        }
+
+        caller.Push(Events.Participation(live));
+        return new Done();
     }
 
     /// <summary>Starts or stops the <c>reflections</c> events, which carry what members write below a study item.</summary>

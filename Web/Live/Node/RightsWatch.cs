@@ -15,6 +15,7 @@ public sealed class RightsWatch(
     OnlineReports online,
     RelayDirectory relays,
     BranchWatches branches,
+    ParticipationWatches participation,
     TimeProvider time
 )
 {
@@ -100,6 +101,7 @@ public sealed class RightsWatch(
     private async Task ApplyTreeMoves()
     {
         await branches.ReloadPaths();
+        await participation.ReloadPaths();
         foreach (var rooms in relays.All.GroupBy(static relay => relay.Room.Info!.Node))
         {
             if (await organisation.Node(rooms.Key, CancellationToken.None) is not { } node)

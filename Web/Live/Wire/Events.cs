@@ -62,6 +62,9 @@ public static class Events
 
     public static ReadyMessage Branch(BranchLive live) => Serialize(nameof(IActivityClient.Branch), live);
 
+    public static ReadyMessage Participation(ParticipationLive live) =>
+        Serialize(nameof(IActivityClient.Participation), live);
+
     public static ReadyMessage News(GatheringNews news, Mine mine) =>
         Encode(nameof(IActivityClient.News), (news, mine), static (writer, state) =>
         {
