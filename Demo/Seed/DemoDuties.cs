@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
 using Platform.Core;
@@ -18,19 +17,9 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
     private const int NeighbourMonths = 3;
     private const int LeftOut = 5;
     private const int AwayMonths = 7;
-    private const int Minutes = 60;
 
     /// <summary>Of so many members one is excused, and at the end of a year so many have had no talk yet.</summary>
     private const int OneOf = 8;
-    private static readonly string[] Themes =
-    [
-        "重温入党誓词",
-        "走进红色展馆",
-        "岗位建功交流",
-        "社区志愿服务",
-        "安全生产大家谈",
-        "读一本好书",
-    ];
 
     private readonly HubCalendar _calendar = new();
     private readonly Changes _changes = new();
@@ -66,18 +55,14 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
                 var there = people.FindAll(it => arrived[it.Id] < friday);
                 if (branch == home ? ago != LeftOut : (nth + ago) % 4 != 0)
                 {
-                    string[] agenda =
-                        friday.Month % 3 == 2
-                            ? ["学习", "书记讲党课", "党员大会：通报支部工作"]
-                            : ["学习", "活动", "议定事项"];
                     Hold(
                         branch,
                         GatheringType.ThemeDay,
-                        Themes[friday.Month % Themes.Length],
+                        DemoPastMeeting.ThemeOf(friday.Month),
                         friday,
                         there,
                         ago <= AwayMonths ? away : [],
-                        agenda
+                        DemoPastMeeting.ThemeDayAgenda(friday.Month)
                     );
                 }
 
@@ -90,7 +75,7 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
                         friday.AddDays(-7),
                         committee,
                         [],
-                        ["汇报", "讨论", "决定"]
+                        DemoPastMeeting.CommitteeAgenda
                     );
                 }
             }
@@ -131,7 +116,6 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
         return plan.Members.First(it => it.Id == post.Member);
     }
 
-    // As rows, because a room for each would take seconds of the first start.
     private void Hold(
         RosterNode branch,
         GatheringType type,
@@ -143,55 +127,21 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
         bool isSigned = true
     )
     {
-        var (id, end, by) = ($"g-{Guid.NewGuid():N}"[..24], at.AddMinutes(Minutes), SecretaryOf(branch));
-        var excused = roster
-            .Where((it, nth) => (nth + at.Month) % OneOf == 0 && it != by && !away.Contains(it))
-            .ToList();
-        var came = roster.Except(excused).Except(away).ToList();
-        var proceedings = Proceedings.None with
-        {
-            Agenda = [.. agenda.Select(static it => new AgendaItem(it))],
-            Current = agenda.Length,
-        };
-        var body = JsonSerializer.Serialize(
-            new MinutesBody(new Counts(roster.Count, came.Count, excused.Count, 0, 0, 0), at, end, [], ""),
-            JsonSerializerOptions.Web
+        var by = SecretaryOf(branch);
+        var people = roster.Select(
+            (it, nth) =>
+                (
+                    DemoPastMeeting.LineOf(it.Id, it.Name, branch.Name, it.Category, it.Relation),
+                    away.Contains(it) ? Presence.Absent
+                    : (nth + at.Month) % OneOf == 0 && it != by ? Presence.Excused
+                    : Presence.Present
+                )
         );
-        _changes
-            .Must(
-                $"""
-                insert into gathering (
-                    id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at,
-                        summoned_at, state, opened_at, closes_at, closed_at,
-                    slow_seconds, epoch, head, fence, alive_at, frozen, chaired, place, proceedings)
-                values (
-                    {id}, {branch.Id}, {branch.Path}, {branch.Name}, {!type.IsCommittee()}, {type}, {topic}, 0,
-                    {by.Id}, {by.Name}, {at}, {at.AddDays(-7)},
-                    {(isSigned ? GatheringState.Signed : GatheringState.Closed)}, {at}, {end}, {end}, 0, 'demo', 0,
-                    0, {end}, 1, 1, '三楼会议室', {proceedings.ToJson()})
-                """
-            )
-            .Must($"insert into minutes (gathering, version, at, body) values ({id}, 1, {end}, {body})")
-            .May(
-                $"""
-                insert into minutes (gathering, version, at, body, signed_by, signed_by_name, signed_at)
-                select {id}, 2, {end}, {body}, {by.Id}, {by.Name}, {end} where {isSigned} = 1
-                """
-            )
-            .Insert(
-                $"roster_line (gathering, member, name, unit, category, relation, expected, eligible)",
-                roster,
-                it =>
-                    $"{id}, {it.Id}, {it.Name}, {branch.Name}, {it.Category}, {it.Relation}, 1, {it is { Category: Category.Full, Relation: Relation.Registered }}"
-            )
-            .Insert($"excuse (gathering, member, reason, excused_by, at)", excused, it =>
-                $"{id}, {it.Id}, {DemoTalk.Away}, {it.Id}, {at}"
-            )
-            .Insert($"attendance_mark (gathering, member, inside, at)", came, it => $"{id}, {it.Id}, 1, {at}")
-            .Must(
-                $"insert into attendance_mark (gathering, member, inside, at) select gathering, member, 0, {end} from attendance_mark where gathering = {id}"
-            )
-            .TouchGathering(id);
+        var host = new NodeRow(branch.Id, branch.Parent, branch.Kind, branch.Name, branch.Path);
+        new DemoPastMeeting(host, type, topic, at, new NamedPerson(by.Id, by.Name), [.. people], agenda)
+        {
+            IsSigned = isSigned,
+        }.AddTo(_changes);
     }
 
     private void Talk(RosterNode branch, IEnumerable<RosterMember> people)

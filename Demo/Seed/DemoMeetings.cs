@@ -200,7 +200,14 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             var programme = await CastAsync(services, stopping);
             await programme.OpenAsync(id);
             _programme.SetResult(programme);
-            await foreach (var part in Task.WhenEach(programme.RunAsync(), PlayDiscussionAsync(id, services, stopping)))
+            var past = new DemoParticipation(services, away: await MemberAsync(signIns[2].Role), stopping);
+            await foreach (
+                var part in Task.WhenEach(
+                    programme.RunAsync(),
+                    PlayDiscussionAsync(id, services, stopping),
+                    past.RecordAsync()
+                )
+            )
             {
                 await part;
             }
