@@ -82,10 +82,10 @@ internal sealed partial class BranchWalk(GrainsOverStorage hub, int seed)
     }
 
     /// <summary>Answers what it was, and how it ended.</summary>
-    public async Task<string> Step()
+    public async Task<string> Step((string Name, Func<Task<Refusal?>> Take)[] steps)
     {
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
-        var (name, take) = Steps[_random.Next(Steps.Length)];
+        var (name, take) = steps[_random.Next(steps.Length)];
         var refusal = await take();
         await _room.BillAsync();
         Assert.False(refusal == CommonRefusals.Overtaken || refusal?.Status >= 500, $"{name}: {refusal?.Rule}");

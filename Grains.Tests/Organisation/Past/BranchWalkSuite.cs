@@ -26,7 +26,7 @@ public abstract class BranchWalkSuite(GrainsOverStorage hub, int walks)
             await walk.Begin();
             while (taken.Count < StepsEach)
             {
-                taken.Add(await walk.Step());
+                taken.Add(await walk.Step(walk.Steps));
                 var faults = await walk.Faults();
                 Assert.True(
                     faults is [],
