@@ -9,6 +9,7 @@ using Bench.Handbook;
 using Bench.Headlines;
 using Bench.Journal;
 using Bench.Noon;
+using Bench.Participation;
 using Bench.Phones;
 using Bench.Pictures;
 using Bench.Province;
@@ -49,6 +50,7 @@ internal static class BenchCommand
             HandbookCommand.Create(),
             HeadlinesCommand.Create(),
             NoonCommand.Create(),
+            ParticipationCommand.Create(),
             WidthCommand.Create(),
             StockServer.Create(),
             SizingCommand.Create(),

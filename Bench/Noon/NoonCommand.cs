@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Bench.Participation;
 using Bench.Past;
 using Platform.Storage;
 using Spectre.Console;
@@ -38,7 +39,7 @@ internal sealed record NoonFigures(
 
 /// <summary>
 /// <c>noon</c>: a lunch break in the demo's enterprise. Everyone opens the app, reads, answers the quiz, chats and
-/// joins one gathering.
+/// joins one gathering. The top secretary has 参与 open.
 /// </summary>
 internal static class NoonCommand
 {
@@ -159,6 +160,7 @@ internal static class NoonCommand
         using var uplink = new Uplink();
         await canteen.MorningAsync(hub.Url, uplink);
 
+        await using var page = await OpenPage.OpenAsync(hub.Url, database);
         using var lunch = new Lunch(hub.Url, uplink, TimeSpan.FromMinutes(minutes), cancellation);
         var phones = canteen.Phones(lunch);
         AnsiConsole.WriteLine($"{phones.Length} members at lunch for {minutes} min");

@@ -24,11 +24,7 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
     public static async Task<PastHub> CopyAsync(int years, string? server, CancellationToken cancellation)
     {
         var original = await OriginalAsync(years, server, cancellation);
-        var copy = new StorageOptions
-        {
-            Data = Directory.CreateTempSubdirectory("hub-past-").FullName,
-            Postgres = server is null ? null : DatabaseOn(server, $"hub_run_{Guid.NewGuid():N}"),
-        };
+        var copy = NewStorage(server);
         foreach (var file in Directory.GetFiles(original.Data, "*", SearchOption.AllDirectories))
         {
             var target = Path.Combine(copy.Data, Path.GetRelativePath(original.Data, file));
@@ -45,6 +41,14 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
         }
 
         return new PastHub(copy, server);
+    }
+
+    /// <summary>A folder and a database with nothing in them, which are deleted in the same way.</summary>
+    public static async Task<PastHub> CreateEmptyAsync(string? server)
+    {
+        var storage = NewStorage(server);
+        await (server is null ? Task.CompletedTask : AskAsync(server, $"create database {NameOf(storage)}"));
+        return new PastHub(storage, server);
     }
 
     public static string[] RunArguments(StorageOptions storage) =>
@@ -73,6 +77,13 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
         Directory.Delete(storage.Data, recursive: true);
         await (server is null ? Task.CompletedTask : DropAsync(server, storage));
     }
+
+    private static StorageOptions NewStorage(string? server) =>
+        new()
+        {
+            Data = Directory.CreateTempSubdirectory("hub-past-").FullName,
+            Postgres = server is null ? null : DatabaseOn(server, $"hub_run_{Guid.NewGuid():N}"),
+        };
 
     private static async Task<StorageOptions> OriginalAsync(int years, string? server, CancellationToken cancellation)
     {
@@ -122,7 +133,7 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
             await PastYears.AddAsync(database, years, TestDate.Now);
         }
 
-        // The hub itself works out the duties, and bills this month.
+        // The hub itself works out the duties and the participation, and bills this month.
         await using (var hub = await StartAsync(RunArguments(storage)))
         {
             await using var database = await HubDatabase.OpenAsync(storage, cancellation);

@@ -1,10 +1,12 @@
 using System.Text.Json.Nodes;
+using Bench.Participation;
 using Bench.Voice;
 using Microsoft.Playwright;
+using Platform.Storage;
 
 namespace Bench.Rush;
 
-/// <summary>A hub of its own, a chair who speaks, and the people who come.</summary>
+/// <summary>A hub of its own, a chair who speaks, the people who come, and the top secretary with 参与 open.</summary>
 internal sealed class RushRun(
     RushPlan plan,
     BenchHub hub,
@@ -108,6 +110,8 @@ internal sealed class RushRun(
         await using var phone = plan.Browser
             ? await RealPhone.StartAsync(Url, RealPhone.Session(Url, _people[1].Token))
             : null;
+        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = hub.Folder }, cancellation);
+        await using var page = await OpenPage.OpenAsync(_url, database);
         await RestAsync(hub.Process, cancellation);
         var figures = await InRoomAsync(meeting => RushAsync(meeting, visit.To(Url, meeting.Room), phone));
         return (plan.Quiet ? figures with { Quiet = await QuietRushAsync(visit) } : figures, visit, _people[Others..]);

@@ -20,6 +20,9 @@ internal sealed class ClusterNode(
     /// <summary>A file of settings. It names the database, if that is not given here.</summary>
     public string? Config { get; init; }
 
+    /// <summary>It joins no cluster, and runs on core 0 as the single process of other scenarios does.</summary>
+    public bool IsAlone { get; init; }
+
     public string Url => $"http://{Address}:{_ports[0]}";
     public int SiloPort => _ports[1];
     public int GatewayPort => _ports[2];
@@ -36,15 +39,20 @@ internal sealed class ClusterNode(
             Hub,
             [
                 "run",
-                "--cluster-join",
-                "--roles",
-                roles,
+                .. IsAlone
+                    ? Array.Empty<string>()
+                    :
+                    [
+                        "--cluster-join",
+                        "--roles",
+                        roles,
+                        "--cluster-silo-port",
+                        $"{SiloPort}",
+                        "--cluster-gateway-port",
+                        $"{GatewayPort}",
+                    ],
                 "--port",
                 $"{_ports[0]}",
-                "--cluster-silo-port",
-                $"{SiloPort}",
-                "--cluster-gateway-port",
-                $"{GatewayPort}",
                 "--data",
                 folder,
                 "--log",
@@ -53,7 +61,7 @@ internal sealed class ClusterNode(
             ],
             database is null ? settings : new Dictionary<string, string>(settings) { ["HUB__Database"] = database },
             Space,
-            anywhere: true
+            anywhere: !IsAlone
         );
 
     /// <summary>At its next start the others find it at a new address, as they do a new pod.</summary>
