@@ -27,6 +27,8 @@ internal sealed class DemoParticipation(IServiceProvider services, string away, 
     private readonly HubCalendar _calendar = new();
     private readonly DateTimeOffset _now = services.GetRequiredService<TimeProvider>().Now();
 
+    private static Sql Everybody => $"select id from member";
+
     public async Task RecordAsync()
     {
         await Task.Delay(Delay, stopping);
@@ -175,7 +177,7 @@ internal sealed class DemoParticipation(IServiceProvider services, string away, 
             $"""
             select m.id, m.name, n.name as unit, n.path, m.category, m.relation
             from ({RosterAsItWas.People(
-                $"select id from member",
+                Everybody,
                 at
             )}) m join node n on n.id = m.node where {Rosters.PartyMember}
             """,

@@ -116,6 +116,18 @@ internal sealed class Scene(HubDatabase database)
         return (await Gatherings.TakeFence(info.Id, None))!;
     }
 
+    /// <summary>A signed theme day whose record gives numbers and no names.</summary>
+    public async Task CountedMeetingAsync(RosterNode node, DateTimeOffset at, int expected, int present)
+    {
+        var info = BuildInfo(node, opens: at) with { Type = GatheringType.ThemeDay };
+        Assert.True(
+            await Gatherings.Create(info, Terms(GatheringState.Signed, at) with { ClosedAt = at }, "e-1", None)
+        );
+        await database.Execute(
+            $"insert into late_entry (gathering, counted_expected, counted_present) values ({info.Id}, {expected}, {present})"
+        );
+    }
+
     public static GatheringWrites Facts(GatheringRow row, long head, params Entry[] entries) =>
         new(row.Info.Id, row.Fence, head, Noon + TimeSpan.FromSeconds(head)) { Entries = entries };
 

@@ -45,6 +45,39 @@ public abstract class FigureSuite(GrainsOverStorage hub)
         Assert.Null(await StoredAsync(id));
     }
 
+    [Fact]
+    public async Task A_meeting_that_cannot_be_counted_holds_up_only_the_figures_that_it_concerns()
+    {
+        var (scene, now) = (new Scene(hub.Database), hub.Clock.Now());
+        var (good, bad) = (await scene.NodeAsync(), await scene.NodeAsync());
+        await scene.CountedMeetingAsync(good, now, expected: 10, present: 8);
+        await scene.CountedMeetingAsync(bad, now, expected: 5, present: 5);
+        await hub.Database.Execute($"update gathering set type = 'Unreadable' where node = {bad.Id}");
+        try
+        {
+            Assert.Equal((8, 10), await ReadAsync(good.Path));
+            await Assert.ThrowsAsync<System.Data.DataException>(() => ReadAsync(bad.Path));
+        }
+        finally
+        {
+            await hub.Database.Execute($"update gathering set type = 'ThemeDay' where node = {bad.Id}");
+        }
+
+        Assert.Equal((5, 5), await ReadAsync(bad.Path));
+
+        async Task<(long, long)> ReadAsync(string path) =>
+            Platform.Organisation.NodeShare.Sum(
+                await hub
+                    .Services.GetRequiredService<TurnoutFigures>()
+                    .Shares(
+                        TurnoutFigures.Participation,
+                        path,
+                        Period.From(Cycle.Month, HubCalendar.Usual.DateOf(now)),
+                        default
+                    )
+            );
+    }
+
     private Task CountAsync() =>
         hub.Services.GetRequiredService<FigureCounting>().Run(hub.Grains, hub.Clock.Now(), default);
 

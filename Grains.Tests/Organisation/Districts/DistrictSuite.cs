@@ -193,7 +193,9 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         return Array.ConvertAll(pages, static it => Times().Replace(JsonSerializer.Serialize(it), ""));
     }
 
-    private async Task GatherAsync(RosterNode branch) =>
+    private async Task GatherAsync(RosterNode branch)
+    {
+        await new Scene(hub.Database).CountedMeetingAsync(branch, hub.Clock.Now(), expected: 2, present: 1);
         Assert.Null(
             await _it.Get<CommandRunner>()
                 .Run(
@@ -207,6 +209,7 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
                     )
                 )
         );
+    }
 
     [GeneratedRegex("\"(AsOf|At)\":\"[^\"]*\"")]
     private static partial Regex Times();

@@ -126,6 +126,7 @@ public abstract partial class AssessmentSuite(GrainsOverStorage hub) : IAsyncLif
             values ({gathering.Info.Id}, {node.Id}, {node.Id}, 'ThemeDay', {Now}, {Now}, 1, 1, 'themeDay lesson', 10, 8, 1)
             """
         );
+        await _scene.CountedMeetingAsync(node, Now, expected: 10, present: 8);
     }
 
     private Task<int> GiveStarsAsync(int stars) =>

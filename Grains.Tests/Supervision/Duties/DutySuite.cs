@@ -414,7 +414,9 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
 
     private static async Task<(long, long)> Figure(YearFixture year, Definition figure, string period)
     {
-        var shares = await year.Get<DutyQueries>().Shares(figure, year.Root.Path, Of(period), default);
+        var shares = await year.Get<FigureShares>()
+            .Counters[figure]
+            .Shares(figure, year.Root.Path, Of(period), default);
         return (shares.Sum(static it => it.Numerator), shares.Sum(static it => it.Denominator));
     }
 

@@ -4,52 +4,76 @@ namespace Modules.Meetings;
 /// Stores the figures of gatherings that have ended, or whose attendance has been corrected since they were stored: first
 /// each one's totals, and then its turnout by organisation and month.
 /// </summary>
-public sealed class FigureCounting(HubDatabase database, CommandRunner commands, TurnoutCounting turnouts)
-    : IFeature,
-        IJob,
-        IDisposable
+public sealed class FigureCounting(
+    HubDatabase database,
+    CommandRunner commands,
+    TurnoutCounting turnouts,
+    TimeProvider clock
+) : IFeature, IJob, IDisposable
 {
     /// <summary>After an upgrade all past meetings are due. The latest come first, and each has a commit of its own.</summary>
     private const int BatchSize = 200;
 
     /// <summary>Counts in this process take turns. One in another process makes a commit fail, and it is counted again.</summary>
     private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly BadItems _bad = new(clock);
 
     public JobInfo Info { get; } =
         new("count-meetings", "保存已结束会议的人数", "Store the figures of past meetings")
         {
             Patience = TimeSpan.FromHours(1),
+            RetriesWithin = BadItems.RetriedWithin,
         };
-
-    private static Sql IsDue => $"expected_count is null and state not in ('Planned', 'Open')";
 
     /// <summary>Selects the ids of the gatherings whose stored figures may be out of date.</summary>
     internal static Sql Due =>
         $"select id from gathering where {IsDue} union select gathering from turnout_due where gathering is not null";
 
-    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) => CountDue(cancellation);
+    private static Sql IsDue => $"expected_count is null and state not in ('Planned', 'Open')";
 
-    /// <summary>Returns once the stored figures include everything that was committed before the call.</summary>
+    public Task Run(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
+        CountDue(subject => $"not ({subject} in {_bad.GetSkipped()})", _bad, cancellation);
+
+    /// <summary>
+    /// Returns once the stored figures of these organisations include everything that was committed before the call. It
+    /// sets no meeting aside, because the caller relies on complete figures.
+    /// </summary>
     /// <exception cref="DatabaseUnavailableException">Something is due, and the database takes no writes.</exception>
-    public async Task CountAll(CancellationToken cancellation)
+    public async Task CatchUp(Stretch stretch, CancellationToken cancellation)
     {
-        if (await CountDue(cancellation) is { } refusal)
+        if (await CountDue(Concerns, bad: null, cancellation) is { } refusal)
         {
             throw new DatabaseUnavailableException($"The figures of past meetings cannot be stored: {refusal.Rule}");
         }
+
+        // Only a meeting that another part of the tree has held can wait.
+        Sql Concerns(Sql subject) =>
+            $"""
+                (select 1 from gathering held join node n on n.id = held.node where held.id = {subject}
+                    and not (({stretch.Holds}) or n.id in {NodePaths.Upwards(stretch.From)})) is null
+                """;
     }
 
     public void Dispose() => _turn.Dispose();
 
-    private async Task<Refusal?> CountDue(CancellationToken cancellation)
+    /// <param name="isWanted">Builds a condition on the id of a gathering or a member.</param>
+    private async Task<Refusal?> CountDue(Func<Sql, Sql> isWanted, BadItems? bad, CancellationToken cancellation)
     {
-        Sql anythingDue = $"select 1 where {Sql.AnyRow($"gathering where {IsDue}", $"turnout_due")}";
-        while (await database.First<int>(anythingDue, cancellation) == 1)
+        while (true)
         {
+            Sql totals = $"gathering g where {IsDue} and {isWanted($"g.id")}";
+            Sql changes = $"turnout_due d where {isWanted($"coalesce(d.gathering, d.member)")}";
+            Sql isAnyDue = $"select case when {Sql.AnyRow(totals, changes)} then 1 else 0 end";
+            if (!await database.First<bool>(isAnyDue, cancellation))
+            {
+                return null;
+            }
+
             await _turn.WaitAsync(cancellation);
             try
             {
-                var refusal = await CountTotals(cancellation) ?? await turnouts.CountSome(cancellation);
+                var refusal = await CountTotals(totals, cancellation)
+                    ?? await turnouts.CountSome(changes, bad, cancellation);
                 if (refusal is not null && refusal != CommonRefusals.Overtaken)
                 {
                     return refusal;
@@ -60,14 +84,12 @@ public sealed class FigureCounting(HubDatabase database, CommandRunner commands,
                 _turn.Release();
             }
         }
-
-        return null;
     }
 
-    private async Task<Refusal?> CountTotals(CancellationToken cancellation)
+    private async Task<Refusal?> CountTotals(Sql source, CancellationToken cancellation)
     {
         var due = await database.Query<string>(
-            $"select id from gathering where {IsDue} order by opens_at desc limit {BatchSize}",
+            $"select id from {source} order by opens_at desc limit {BatchSize}",
             cancellation
         );
         foreach (var gathering in due)

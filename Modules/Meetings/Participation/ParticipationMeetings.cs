@@ -32,14 +32,14 @@ internal sealed record TurnoutLine(
 internal sealed class ParticipationMeetings(HubDatabase database) : IFeature
 {
     public async Task<CellMeetings> ReadCell(
-        NodeOnRecord place,
+        NodeRow node,
+        Actor reader,
         Period month,
         MeetingFilter filter,
         int offset,
         CancellationToken cancellation
     )
     {
-        var (node, reader) = place;
         var lines = await Read(
             $"t.node = {node.Id} and t.month = {month.Id} and {filter.Holds}",
             Paging.Default + 1,

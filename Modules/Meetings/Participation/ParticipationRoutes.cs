@@ -59,7 +59,7 @@ internal sealed class ParticipationRoutes : IRoutes
             is not
             ({ } period, { } filter, >= 0 and var skipped)
             ? CommonRefusals.Invalid
-        : await meetings.ReadCell(place, period, filter, skipped, cancellation);
+        : await meetings.ReadCell(place.Node, place.Reader, period, filter, skipped, cancellation);
 
     private static async Task<IResult> Export(
         string id,
@@ -87,7 +87,7 @@ internal sealed class ParticipationRoutes : IRoutes
         }
 
         // A file cannot catch up later, as the page does.
-        await counting.CountAll(cancellation);
+        await counting.CatchUp(node.Path, cancellation);
         var table = await tables.Read(node, period, filter, isWhole: true, cancellation);
         if (ParticipationWorkbook.CountLines(table) > ParticipationWorkbook.MaxLines)
         {

@@ -21,34 +21,41 @@ public sealed class TurnoutCounting(
     private readonly MeetingCounter _counter = new(database, units, calendar);
 
     /// <summary>Counts some of what is due, the latest first, in one commit.</summary>
-    internal async Task<Refusal?> CountSome(CancellationToken cancellation)
+    /// <param name="source"><c>turnout_due</c> with a condition.</param>
+    /// <param name="bad">Sets aside what cannot be counted. Without it, the fault is thrown.</param>
+    internal async Task<Refusal?> CountSome(Sql source, BadItems? bad, CancellationToken cancellation)
     {
         // The version is read before everything that this count builds on.
         var version = await database.First<long>($"select version from turnout_version", cancellation);
         var due = await database.Query<(long Id, string? Gathering, string? Member)>(
-            $"select id, gathering, member from turnout_due order by id desc limit {MaxDuePerCommit}",
+            $"select id, gathering, member from {source} order by id desc limit {MaxDuePerCommit}",
             cancellation
         );
-        if (due.Count == 0)
+        var (update, done, misplaced) = (new TurnoutUpdate(database), new List<long>(), new HashSet<string>());
+        var subjects = due.GroupBy(static it => (it.Gathering, it.Member), static it => it.Id);
+        foreach (var subject in subjects.TakeWhile(_ => update.Lines < LinesPerCommit))
         {
-            return null;
+            var (gathering, member) = subject.Key;
+            await (bad?.Try(gathering ?? member!, Count) ?? Count());
+
+            async Task Count()
+            {
+                if (gathering is null)
+                {
+                    misplaced.UnionWith(await FindMisplaced(member!, cancellation));
+                }
+                else
+                {
+                    await update.Replace(gathering, await _counter.Count(gathering, cancellation), cancellation);
+                }
+
+                done.AddRange(subject);
+            }
         }
 
-        var (update, done, misplaced) = (new TurnoutUpdate(database), new List<long>(), new HashSet<string>());
-        foreach (
-            var same in due.GroupBy(static it => (it.Gathering, it.Member))
-                .TakeWhile(_ => update.Lines < LinesPerCommit)
-        )
+        if (done.Count == 0)
         {
-            done.AddRange(same.Select(static it => it.Id));
-            if (same.Key.Gathering is { } gathering)
-            {
-                await update.Replace(gathering, await _counter.Count(gathering, cancellation), cancellation);
-            }
-            else
-            {
-                misplaced.UnionWith(await FindMisplaced(same.Key.Member!, cancellation));
-            }
+            return null;
         }
 
         var changes = new Changes()

@@ -73,7 +73,7 @@ public sealed class TurnoutFigures(HubDatabase database, FigureCounting counting
     )
     {
         // A report or a score is stored with these figures, so it must not miss a meeting that is still to be counted.
-        await counting.CountAll(cancellation);
+        await counting.CatchUp(stretch, cancellation);
         var filter = figure == LifeAttendance ? MeetingFilter.SignedLife : MeetingFilter.All;
         var rows = await database.Query<(string Node, string Path, long Present, long Expected)>(
             $"""

@@ -28,6 +28,9 @@ internal sealed class TurnoutUpdate(HubDatabase database)
             $"select body from meeting_people where gathering = {gathering}",
             cancellation
         );
+        var oldGroups = JsonSerializer.Deserialize<PeopleGroup[]>(oldPeople ?? "[]")!;
+
+        // Nothing below can fail, so a meeting is replaced either whole or not at all.
         Lines += tally.People.Sum(static group => group.Present.Length + group.Absent.Length);
         if (!oldRows.ToHashSet().SetEquals(tally.Rows))
         {
@@ -46,7 +49,7 @@ internal sealed class TurnoutUpdate(HubDatabase database)
         var people = tally.People.Count == 0 ? null : JsonSerializer.Serialize(tally.People);
         if (people != oldPeople)
         {
-            AddPeople(JsonSerializer.Deserialize<PeopleGroup[]>(oldPeople ?? "[]")!, -1);
+            AddPeople(oldGroups, -1);
             AddPeople(tally.People, +1);
             _changes.May($"delete from meeting_people where gathering = {gathering}");
             if (people is not null)

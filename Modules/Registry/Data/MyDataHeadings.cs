@@ -136,6 +136,8 @@ internal static class MyDataHeadings
         ["measure"] = "措施",
         ["minutes"] = "分钟数",
         ["missed"] = "缺席",
+        ["meetings_attended"] = "实到次数",
+        ["meetings_expected"] = "应到次数",
         ["month"] = "月份",
         ["months"] = "月数",
         ["must_change"] = "须修改",

@@ -32,18 +32,18 @@ public interface IBranchGrain : IGrainWithStringKey
     );
 
     /// <summary>A running gathering reports the seats that this organisation has in it.</summary>
-    [Alias("meeting"), AlwaysInterleave, OneWay]
+    [Alias("meeting"), AlwaysInterleave]
     Task ReportMeeting(RunningMeeting meeting);
 
-    [Alias("meeting-ended"), AlwaysInterleave, OneWay]
+    [Alias("meeting-ended"), AlwaysInterleave]
     Task ReportMeetingEnded(string gathering);
 
     /// <summary>An organisation directly below reports its summary. An idle one withdraws it.</summary>
-    [Alias("child"), AlwaysInterleave, OneWay]
+    [Alias("child"), AlwaysInterleave]
     Task ReportChild(BranchSummary child);
 
     /// <summary>Tells the participation pages that this organisation's stored figures or promises have changed.</summary>
-    [Alias("figures"), AlwaysInterleave, OneWay]
+    [Alias("figures"), AlwaysInterleave]
     Task NoteFiguresChanged();
 
     /// <summary>
