@@ -86,8 +86,11 @@ internal sealed class AppealKind(
 
     /// <summary>True for a decision that the hub can lift and bring back, and for one that was made outside it.</summary>
     internal bool CanSuspend(AppealRow appeal, DateTimeOffset now) =>
-        features.FirstOrDefault(it => it.Kind == appeal.Kind) is not { } feature
-        || feature.Redo(appeal.Decision, appeal.Member, now) is not null;
+        appeal.Kind != DecisionKind.Participation
+        && (
+            features.FirstOrDefault(it => it.Kind == appeal.Kind) is not { } feature
+            || feature.Redo(appeal.Decision, appeal.Member, now) is not null
+        );
 
     internal Task<AppealRow?> Find(string id, CancellationToken cancellation = default) =>
         database.First<AppealRow>(

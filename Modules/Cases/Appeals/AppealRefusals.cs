@@ -9,6 +9,13 @@ internal static class AppealRefusals
         400
     );
 
+    public static readonly Refusal Figures = new(
+        "appeal.figures",
+        "只能对自己任职的组织、已经开始的月份提出异议，并且系统里要有它的上级组织。",
+        "You can dispute the figures of an organisation in which you hold a post, for a month that has begun, if the hub has a level above it.",
+        400
+    );
+
     public static readonly Refusal Suspend = new(
         "appeal.suspend",
         "这类决定不能暂停执行。认为它不当的，请答复「撤销」。",

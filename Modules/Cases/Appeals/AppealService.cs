@@ -11,7 +11,10 @@ internal sealed record FileAppeal(
 );
 
 /// <summary>A decision that was made outside the hub.</summary>
-/// <param name="Body">The node that made it: one of <see cref="AppealChoices.Bodies"/>.</param>
+/// <param name="Body">
+/// The node that made it: one of <see cref="AppealChoices.Bodies"/>. For participation figures, the node whose figures they are.
+/// </param>
+/// <param name="Day">For participation figures, any day of their month.</param>
 /// <param name="Names">Who took part in it, as the filer types them.</param>
 internal sealed record TypedDecision(
     DecisionKind? Kind,
@@ -200,10 +203,13 @@ internal sealed class AppealService(
         file.AuthorizeHandle() ?? (file.Row.State == CaseState.Accepted ? null : CaseRefusals.MovedOn);
 
     private static Refusal Unknown(FileAppeal request) =>
-        request.Decision is null ? AppealRefusals.Decision : CommonRefusals.NotFound;
+        request.Decision is not null ? CommonRefusals.NotFound
+        : request.Typed?.Kind == DecisionKind.Participation ? AppealRefusals.Figures
+        : AppealRefusals.Decision;
 
     private async Task<Decision?> Find(Actor actor, FileAppeal request, DateTimeOffset now) =>
         request.Decision is { } key ? (await Against(actor)).FirstOrDefault(it => it.Key == key)
+        : request.Typed is { Kind: DecisionKind.Participation } figures ? FindFigures(actor, figures, now)
         : request.Typed
             is { Kind: DecisionKind.Sanction or DecisionKind.Appraisal or DecisionKind.Other, Day: { } day } typed
         && day >= FirstDay
@@ -211,6 +217,25 @@ internal sealed class AppealService(
         && (await Bodies(actor)).Any(it => it.Id == typed.Body)
             ? new Decision(typed.Kind.Value, "", typed.Body!, calendar.At(day, TimeOnly.MinValue), "", "", null)
         : null;
+
+    /// <summary>Only who holds a post in an organisation disputes its figures, and only where Hub has a level above it.</summary>
+    private Decision? FindFigures(Actor actor, TypedDecision typed, DateTimeOffset now) =>
+        typed is { Body: { } node, Day: { } day }
+        && day >= FirstDay
+        && day <= calendar.DateOf(now)
+        && actor.Offices.Any(it =>
+            it.Node == node && !OutsideTree.IsOutside(it.Path) && NodePaths.Upwards(it.Path).Skip(1).Any()
+        )
+            ? new Decision(
+                DecisionKind.Participation,
+                Id: "",
+                node,
+                calendar.At(day, TimeOnly.MinValue),
+                Period.From(Cycle.Month, day).Id,
+                Reason: "",
+                Decider: null
+            )
+            : null;
 
     /// <summary>The body that decided, who explains for it, and the case for the committee above it.</summary>
     private async Task<(NodeRow Body, string? Explainer, NewCase Case)> Plan(
@@ -220,11 +245,13 @@ internal sealed class AppealService(
         DateTimeOffset now
     )
     {
-        // A group has no committee: what its leader decides is its branch's decision.
+        var isAboutFigures = decision.Kind == DecisionKind.Participation;
+
+        // A group has no committee: what its leader decides is its branch's decision. Its figures are its own.
         var made = (await archive.Answering(decision.Node))!;
         var line = NodePaths
             .Upwards(made.Path)
-            .Skip(made is { Kind: NodeKind.Group, Parent: not null } ? 1 : 0)
+            .Skip(made is { Kind: NodeKind.Group, Parent: not null } && !isAboutFigures ? 1 : 0)
             .ToArray();
         var posts = await database.Query<(string Member, string Node, Role Role, bool IsHeld)>(
             $"""
@@ -246,7 +273,8 @@ internal sealed class AppealService(
             .OrderBy(static it => it.Role)
             .ToList();
         var explainer =
-            string.IsNullOrEmpty(decision.Decider) || decision.Decider == actor.Member
+            isAboutFigures ? null
+            : string.IsNullOrEmpty(decision.Decider) || decision.Decider == actor.Member
                 ? committee.Find(static it => it.IsHeld).Member
                 : decision.Decider;
 

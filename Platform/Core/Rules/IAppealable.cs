@@ -34,6 +34,9 @@ public enum DecisionKind
     Roster,
     VoidMeeting,
     WithdrawnReview,
+
+    /// <summary>An organisation's own figures of one month on the page 参与. It is typed in, and nobody decided it.</summary>
+    Participation,
 }
 
 /// <summary>A decision about a member.</summary>

@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import Field from '@/shared/forms/Field.vue'
 import { useGet } from '@/shared/reading/useGet'
 import DecisionText from './DecisionText.vue'
+import { titleOf } from './titleOf'
 
 /** The part of an appeal's page that other cases don't have: the decision, and whether it holds. */
 const props = defineProps<{ view: CaseView; code?: string }>()
@@ -27,9 +28,16 @@ async function send() {
 
 <template>
   <section v-if="data" class="card stack" data-testid="appealed" :data-state="data.state">
-    <h2>{{ $t('appeals.decision') }}</h2>
-    <DecisionText :decision="data.decision" :body-name="data.bodyName" />
-    <p>{{ $t(`appeals.states.${data.state}`) }}</p>
+    <template v-if="data.decision.kind === 'participation'">
+      <h2>{{ $t('appeals.figures') }}</h2>
+      <h3>{{ data.bodyName }} · {{ titleOf(data.decision) }}</h3>
+      <p>{{ $t('appeals.figuresFollow') }}</p>
+    </template>
+    <template v-else>
+      <h2>{{ $t('appeals.decision') }}</h2>
+      <DecisionText :decision="data.decision" :body-name="data.bodyName" />
+      <p>{{ $t(`appeals.states.${data.state}`) }}</p>
+    </template>
     <p v-if="view.summary.state === 'filed'" class="small quiet">
       {{ $t('appeals.dueBy', { day: lastDay(view.dueAt) }) }}
     </p>

@@ -14,6 +14,8 @@ export default {
   subject: '是什么决定',
   names: '参与决定的人（可不填，他们不会参加复查）',
   decision: '原决定',
+  figures: '有异议的数字',
+  figuresFollow: '数字来自会议记录。答复本身不改动数字，更正会议记录以后，数字随即更新。',
   made: '{body}，{day}',
   reason: '理由：{reason}',
   dueBy: '最迟{day}作出复查决定。',
@@ -40,6 +42,7 @@ export default {
     selection: '没有被选为{what}',
     roster: '名册变更：{what}',
     withdrawnReview: '撤回 {what} 的考察记录',
+    participation: '{what} 的参与数字',
     voidMeeting: '作废会议「{what}」',
   },
   what: {
