@@ -39,6 +39,7 @@ public sealed class EveryScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         "/org/coverage-policy",
         "/org/grid-card/b-demogrid00000000000000",
         "/meetings",
+        "/org/participation",
         "/org/attendance",
         "/org/year-plan",
         "/org/unseen",

@@ -52,7 +52,7 @@ public sealed partial class FirstDayTests : IAsyncLifetime
 
         await NameAsync(secretary, link, "青禾党支部");
         await FoundBranchAsync(secretary);
-        await Expect(Navigation.EntriesOf(secretary)).ToHaveCountAsync(12);
+        await Expect(Navigation.EntriesOf(secretary)).ToHaveCountAsync(13);
 
         await InviteAndMeetAsync(
             secretary,

@@ -11,6 +11,8 @@ declare module 'vue-router' {
     bare?: boolean
     /** A list with the one chosen from it beside: the list stays as it is while another is chosen. */
     split?: boolean
+    /** Keeps its reader's choices in the query, and stays where it is when they change. */
+    keepsScroll?: boolean
     /** Only for those who hold an office. */
     officer?: boolean
     /** The posts that open the page without making their holder an officer. */

@@ -55,10 +55,10 @@ const officersPagesOf = (who: Person) =>
 beforeAll(() => Promise.all([useLocale('zh'), loadSitemap(true)]))
 
 describe('the navigation', () => {
-  it('has five places for a member, and twelve entries for the secretary of a new hub', () => {
+  it('has five places for a member, and thirteen entries for the secretary of a new hub', () => {
     expect(entriesOf(person([], { off: NEW_HUB })).join(' ')).toBe('今天 会议 学习 支部 我')
     expect(entriesOf(person(['secretary'], { off: NEW_HUB, operator: true })).join(' ')).toBe(
-      '召集 搜索 今天 会议 学习 支部 我 待办 党员 党费 台账 设置',
+      '召集 搜索 今天 会议 学习 支部 我 参与 待办 党员 党费 台账 设置',
     )
   })
 
@@ -72,6 +72,7 @@ describe('the navigation', () => {
   })
 
   it.each([
+    ['/org/participation', 'participation'],
     ['/org', 'desk'],
     ['/org/audit', 'settings'],
     ['/org/enterprises/e-1', 'records'],
@@ -150,6 +151,7 @@ describe('the search for pages', () => {
     ['jdf', '/me/dues?pay'],
     ['积分', '/points'],
     ['投票', '/summon?vote'],
+    ['到会率', '/org/participation'],
     ['考勤表', '/org/attendance'],
     ['通讯录', '/org/members?phones'],
     ['咨询', '/ask'],

@@ -36,6 +36,9 @@ const FirstDay = defineAsyncComponent(() =>
 const PeopleReminder = defineAsyncComponent(() =>
   import('@/officer/supervision/yearend/today').then((it) => it.peopleReminder()).catch(() => () => null),
 )
+const ParticipationLine = defineAsyncComponent(() =>
+  import('@/officer/gatherings/participation/today').then((it) => it.todayLine()).catch(() => () => null),
+)
 /** Today is short: of each kind it shows this many. The rest is under 会议, 通知 and 我的申请. */
 const MAX_ROWS = 1
 const { t, term, day, clock } = useFormat()
@@ -47,7 +50,11 @@ const session = useSession()
 const study = useStudy()
 const lists = useConsultations()
 // An emergency stands above everything, so the page waits for the week rather than move when it arrives.
-const view = computed(() => (study.week || study.refusal ? now.view : undefined))
+const view = computed(() =>
+  study.week || study.refusal
+    ? now.view && (sitemap.value?.withoutBranchesBelow(now.view, session) ?? now.view)
+    : undefined,
+)
 const isCrowded = computed(() => !wide.value && !!(view.value?.live.length || view.value?.planned.length))
 const closesYear = computed(
   () =>
@@ -120,6 +127,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           }}</RouterLink>
         </StateBlock>
       </Sessions>
+      <ParticipationLine v-if="view && sitemap?.overseesBranches(session)" />
       <FirstDay
         v-if="view && session.keeps"
         :key="session.keeps"

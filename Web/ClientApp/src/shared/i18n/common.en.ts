@@ -10,6 +10,7 @@ const words: typeof zh = {
     me: 'Me',
     search: 'Search',
     notices: 'Notifications',
+    participation: 'Participation',
     desk: 'Inbox',
     members: 'Members',
     meetings: 'Meetings',

@@ -9,6 +9,7 @@ export default {
     me: '我',
     search: '搜索',
     notices: '通知',
+    participation: '参与',
     desk: '待办',
     members: '党员',
     meetings: '会议',

@@ -39,6 +39,7 @@ const EVENTS = Object.keys({
   resync: 1,
   roster: 1,
   branch: 1,
+  participation: 1,
   news: 1,
   points: 1,
   consultation: 1,

@@ -42,6 +42,9 @@ export const root: Audience = (who) => who.me?.operator
 /** Who sits on the board of an organisation that has branches below it. */
 export const committees: Audience = (who) =>
   who.offices.some((it) => BOARD.includes(it.role) && !SMALL.includes(it.kind))
+/** These, and the 党务干事 of such an organisation. */
+export const overseesBranches: Audience = (who) =>
+  committees(who) || who.offices.some((it) => it.role === 'clerk' && !SMALL.includes(it.kind))
 export const branchesOnly: Audience = (who) => !committees(who)
 /** The leader of a virtual branch publishes too, without a post in the tree. */
 export const publishers: Audience = (who) =>

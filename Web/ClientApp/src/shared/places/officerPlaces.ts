@@ -17,6 +17,12 @@ import type { Audience, Page, Place } from './page'
 
 const hasSuperior: Audience = (who) => !who.isAlone
 
+const participation: Page = {
+  to: '/org/participation',
+  name: ['参与', 'Participation'],
+  for: either(officers, holds('clerk')),
+}
+
 const desk: Page = {
   to: '/org',
   name: ['待办', 'Inbox'],
@@ -264,6 +270,7 @@ const settings: Page[] = [
 
 /** A place is offered to whoever is offered one of its tabs. */
 export const OFFICER_PLACES: Place[] = [
+  { key: 'participation', tabs: [participation] },
   { key: 'desk', tabs: [desk] },
   { key: 'members', tabs: members },
   { key: 'dues', tabs: dues },

@@ -10,6 +10,7 @@ export type PlaceKey =
   | 'study'
   | 'branch'
   | 'me'
+  | 'participation'
   | 'desk'
   | 'members'
   | 'dues'

@@ -10,6 +10,7 @@ const ICONS = {
   study: 'book',
   branch: 'people',
   me: 'me',
+  participation: 'grid',
   desk: 'inbox',
   members: 'list',
   dues: 'card',

@@ -23,6 +23,8 @@ export const SYNONYMS: Record<string, string> = {
   '/meetings?minutes': '纪要 会议记录 上次会议 决议',
   '/me/life': '考勤 签到 参会记录 我的组织生活 谈心谈话',
   '/org/attendance': '今年出勤 今年的出勤 年度出勤 考勤表 出勤表 出勤率 签到表 参会情况 到会 this year',
+  '/org/participation':
+    '到会率 参会率 参与率 各支部 支部开会情况 谁在开会 正在开会 在线 答应的事 attendance by branch turnout promises',
   '/org/unseen': '长期不参加 没来 失联 缺席 absent',
   '/org/late-entry': '补录 线下会议',
   '/org/backfills': '补录 批量 表格 历史会议',

@@ -136,6 +136,13 @@ async function accept(signed: Record<string, number>) {
               data-testid="virtual-members"
               >{{ t('virtual.members') }}</RouterLink
             >
+            <RouterLink
+              v-if="virtual && mine?.leads"
+              class="button"
+              :to="`/groups/${id}/participation`"
+              data-testid="virtual-participation"
+              >{{ t('nav.participation') }}</RouterLink
+            >
             <MuteButton :place="id" />
             <button type="button" class="button" data-testid="virtual-leave" @click="sheet = 'leave'">
               {{ t('virtual.leave') }}

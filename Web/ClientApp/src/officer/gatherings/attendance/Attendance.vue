@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import YearSelect from '@/member/gatherings/meetings/YearSelect.vue'
+import { isAboveBranches } from '@/officer/gatherings/participation/rows'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import { inRosterOrder } from '@/officer/organisation/members/order'
@@ -23,6 +24,10 @@ const kind = ref<GatheringType | ''>('')
 const kinds = computed(() => new Set(sheet.value?.meetings.map((it) => it.type)))
 const meetings = computed(
   () => sheet.value?.meetings.filter((it) => !kind.value || it.type === kind.value) ?? [],
+)
+/** Names stay in each branch's table. A level above has only those who belong to it directly. */
+const isAbove = computed(() =>
+  desk.nodes.value?.some((it) => it.id === desk.node.value && isAboveBranches(it.kind)),
 )
 watch([desk.node, year], () => (kind.value = ''))
 </script>
@@ -72,10 +77,17 @@ watch([desk.node, year], () => (kind.value = ''))
           >{{ t('attendance.export') }}</a
         >
       </div>
-      <StateBlock v-if="!sheet.meetings.length" class="card" :text="t('attendance.none')">
+      <StateBlock v-if="isAbove" class="card" :text="t('attendance.above')" data-testid="attendance-above">
+        <RouterLink
+          class="button slim"
+          :to="{ path: '/org/participation', query: { node: desk.node.value, year } }"
+          >{{ t('nav.participation') }}</RouterLink
+        >
+      </StateBlock>
+      <StateBlock v-else-if="!sheet.meetings.length" class="card" :text="t('attendance.none')">
         <RouterLink class="button slim" to="/org/late-entry">{{ t('attendance.enter') }}</RouterLink>
       </StateBlock>
-      <template v-else-if="items">
+      <template v-if="items && sheet.meetings.length">
         <YearTable :key="kind" class="whole" :rows="inRosterOrder(items, !!next)" :meetings="meetings" />
         <button v-if="next" type="button" class="button" @click="more">{{ t('act.more') }}</button>
       </template>

@@ -97,6 +97,13 @@ const tiles = computed(() => {
               data-testid="stats-year"
               >{{ t('stats.theYear') }}</RouterLink
             >
+            <RouterLink
+              v-if="line === 'territorial'"
+              class="button slim"
+              :to="{ path: '/org/participation', query: { node: counts.node } }"
+              data-testid="stats-participation"
+              >{{ t('nav.participation') }}</RouterLink
+            >
             <a class="button slim" :href="exportOf(counts.node, 'csv', line)" download data-testid="stats-csv"
               >CSV</a
             >

@@ -54,6 +54,7 @@ export function useView<T>(read: () => Promise<T>, options?: ReaderOptions) {
 /** The page with the facts behind a figure of an organisation. */
 export function factsOf(figure: string, node: string, year: number | string): string {
   if (figure === 'postsFilled') return `/org/offices?node=${node}`
+  if (figure === 'participation') return `/org/participation?node=${node}&year=${year}`
   return ['duties', 'attendance', 'committeeMeetings', 'duesSettled'].includes(figure)
     ? `/org/year/${node}?year=${year}`
     : `/stats/${node}`

@@ -8,7 +8,7 @@ import PeriodField from './PeriodField.vue'
 import Stale from '@/shared/pages/Stale.vue'
 import PageTitle from '@/shared/pages/PageTitle.vue'
 import RecordsNode from './RecordsNode.vue'
-import { isStated } from './facts'
+import { isStated, participation } from './facts'
 import { periodOf } from './periods'
 import { useNode, useQuery, useRecord } from './useRecords'
 
@@ -47,6 +47,9 @@ const groups = computed(() => ({
         <p class="small quiet">{{ t(`records.figures.${group}Line`) }}</p>
         <FigureList :ratios="ratios" :node="data.node" :period="data.period" :as-of="data.asOf" />
       </section>
+      <RouterLink class="button" :to="participation(data.node, data.period)" data-testid="figures-participation">{{
+        t('records.figures.participation')
+      }}</RouterLink>
       <RouterLink class="button" :to="`/stats/${data.node}`">{{ t('records.figures.roster') }}</RouterLink>
     </template>
   </div>

@@ -23,7 +23,7 @@ const form = reactive({
   purpose: '',
   period: periodOf('month'),
   deadline: firstDay('month', 1).replace(/01$/, '05'),
-  figures: ['duties', 'attendance', 'duesSettled'],
+  figures: ['duties', 'participation', 'duesSettled'],
   questions: [] as { text: string; kind: QuestionKind }[],
   repeats: true,
 })

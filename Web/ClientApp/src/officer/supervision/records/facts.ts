@@ -6,10 +6,13 @@ export const partsOf = (node: string, period: string, figure: string) => ({
 
 const ledger = (part: string) => (node: string, period: string) =>
   `/org/ledger?node=${node}&year=${period.slice(0, 4)}&part=${part}`
+export const participation = (node: string, period: string) =>
+  `/org/participation?node=${node}&year=${period.slice(0, 4)}`
 const enterprises = () => '/org/enterprises'
 const coverage = (node: string) => `/org/coverage?node=${node}`
 const instructors = (node: string) => `/org/instructors?node=${node}`
 const PAGES: Record<string, (node: string, period: string) => string> = {
+  participation,
   attendance: ledger('gatherings'),
   committeeMeetings: ledger('gatherings'),
   duties: ledger('duties'),

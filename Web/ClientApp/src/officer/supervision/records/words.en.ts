@@ -22,6 +22,7 @@ const words: typeof zh = {
     stated: 'Key staff and jobs',
     statedLine:
       'As members state it, on today’s roster. Key staff are counted by year and shown from 5 people.',
+    participation: 'See participation by month',
     roster: 'See the roster’s figures',
     facts: 'See the records behind it',
     private: 'Members state this themselves. You see totals, never names.',

@@ -18,6 +18,7 @@ export default {
     countedLine: '上级的数字由分子、分母分别相加得出。没有分母时显示“—”。',
     stated: '双培养和岗位',
     statedLine: '按党员本人填写的统计，以今天的名册为准。双培养按年计，满 5 人才显示。',
+    participation: '看各组织每月的参与',
     roster: '看名册构成和组织覆盖',
     facts: '看事实记录',
     private: '这是党员本人填写的，只看合计，不看名单。',
