@@ -5,6 +5,7 @@ import Readership from '@/member/cases/Readership.vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Field from '@/shared/forms/Field.vue'
+import { lengthOf } from '@/shared/forms/limits'
 import type { OpenCell } from './useChoices'
 
 /** Disputes a cell with the level above. It is an appeal, so it has a time limit and can be withdrawn. */
@@ -14,7 +15,7 @@ const { t } = useFormat()
 const grounds = ref('')
 const { readership, fault, preview, file } = useAppeal(() => ({
   typed: { kind: 'participation', body: props.cell.node, day: `${props.cell.month}-01` },
-  subject: t('participation.dispute.subject', { title: props.title }).slice(0, 100),
+  subject: t('participation.dispute.subject', { title: props.title }).slice(0, lengthOf('FileAppeal.subject')),
   // The figures may be corrected later, so the case keeps those that were disputed.
   text: `${props.figures}\n${grounds.value}`,
 }))
