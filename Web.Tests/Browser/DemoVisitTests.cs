@@ -149,8 +149,20 @@ public sealed class DemoVisitTests(MeetingDemoHub hub) : IClassFixture<MeetingDe
     {
         await using var visitor = await demo.VisitAsync("demo-listener", phone: true);
         await visitor.SignInAsync(demo.SignIns[printed]);
-        await Expect(CardOf(visitor, "把安全责任落到班组")).ToHaveTextAsync(visitor.Says("入座", "Take your seat"));
-        await CardOf(visitor, "把安全责任落到班组").ClickAsync();
+        var enter = CardOf(visitor, "把安全责任落到班组");
+        if (printed == 0)
+        {
+            // Above the branches, Today only counts their meetings.
+            await Expect(visitor.At("now-participation-line")).ToContainTextAsync(visitor.Says("正在开会", "meeting"));
+            await visitor.TapAsync("nav-meetings");
+            enter = visitor
+                .At("meeting-coming")
+                .Filter(new() { HasText = "把安全责任落到班组" })
+                .Locator("a[href^='/room/']");
+        }
+
+        await Expect(enter).ToHaveTextAsync(visitor.Says("入座", "Take your seat"));
+        await enter.ClickAsync();
         await Expect(visitor.At("call-says")).ToContainTextAsync(visitor.Says("在发言", "speaking"));
         await visitor.ShootAsync("demo-lecture");
         await visitor.At("screen").WaitForAsync();

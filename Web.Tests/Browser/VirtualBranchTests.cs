@@ -29,6 +29,7 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
         await LookAsStranger(stranger);
         await Join(founder, joiner);
         await Summon(founder, joiner);
+        await ReadParticipation(founder);
         await Assign(root, founder);
         await Leave(founder, joiner);
     }
@@ -90,6 +91,18 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
         await Expect(root.At("text-published")).ToBeVisibleAsync();
         await Expect(root.At($"version-{document}-{version}")).ToContainTextAsync("SHA-256");
         await Look.LookAsync(root, $"texts-{document}");
+    }
+
+    private static async Task ReadParticipation(Visitor leader)
+    {
+        var before = new Uri(leader.Page.Url).AbsolutePath;
+        await leader.GoAsync("/groups");
+        await leader.Page.GetByRole(AriaRole.Link, new() { Name = Name }).ClickAsync();
+        await leader.TapAsync("virtual-participation");
+        await Expect(leader.At("participation-row")).ToContainTextAsync(Name);
+        await leader.At("participation-meeting").WaitForAsync();
+        await Look.LookAsync(leader, "virtual-participation");
+        await leader.GoAsync(before);
     }
 
     private static async Task Found(Visitor founder)

@@ -276,7 +276,7 @@ internal sealed class AppealService(
             isAboutFigures ? null
             : string.IsNullOrEmpty(decision.Decider) || decision.Decider == actor.Member
                 ? committee.Find(static it => it.IsHeld).Member
-                : decision.Decider;
+            : decision.Decider;
 
         // Who sits on the body and also above it does not review their own body. At the root there is nobody but its own officers.
         var barred = (body.Parent is null ? [] : committee.Select(static it => it.Member))

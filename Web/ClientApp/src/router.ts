@@ -36,7 +36,7 @@ export const router = createRouter({
   scrollBehavior: (to, from, saved) =>
     saved ??
     ((to.meta.keepsScroll && to.path === from.path) ||
- (to.meta.split && to.name === from.name && matchMedia('(min-width: 1100px)').matches)
+    (to.meta.split && to.name === from.name && matchMedia('(min-width: 1100px)').matches)
       ? false
       : { top: 0 }),
 })

@@ -74,7 +74,8 @@ describe('the rows of the participation table', () => {
   const path = (id: string) => `/api/nodes/${id}/participation?year=2026`
 
   it('keep the hub’s order, and fold', () => {
-    const shape = (folded: string[]) => linesOf(top, new Set(folded)).map((it) => `${it.row.id} ${it.isUnfolded}`)
+    const shape = (folded: string[]) =>
+      linesOf(top, new Set(folded)).map((it) => `${it.row.id} ${it.isUnfolded}`)
     expect(shape([])).toEqual(['top undefined', 'z true', 'z1 undefined', 'a false'])
     expect(shape(['z'])).toEqual(['top undefined', 'z false', 'a false'])
   })

@@ -55,6 +55,7 @@ const view = computed(() =>
     ? now.view && (sitemap.value?.withoutBranchesBelow(now.view, session) ?? now.view)
     : undefined,
 )
+const oversees = computed(() => sitemap.value?.overseesBranches(session))
 const isCrowded = computed(() => !wide.value && !!(view.value?.live.length || view.value?.planned.length))
 const closesYear = computed(
   () =>
@@ -121,13 +122,19 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
         <Loading v-else as="hall" />
       </template>
       <Sessions v-else :live="view.live" :planned="view.planned" :branch="view.branch" @changed="now.put">
-        <StateBlock class="card" data-testid="now-quiet" :title="t('now.quietTitle')" :text="t('now.quiet')">
+        <StateBlock
+          v-if="!oversees"
+          class="card"
+          data-testid="now-quiet"
+          :title="t('now.quietTitle')"
+          :text="t('now.quiet')"
+        >
           <RouterLink v-if="session.opens(['operations', 'clerk'])" class="button slim" to="/summon">{{
             t('now.summonFirst')
           }}</RouterLink>
         </StateBlock>
       </Sessions>
-      <ParticipationLine v-if="view && sitemap?.overseesBranches(session)" />
+      <ParticipationLine v-if="view && oversees" />
       <FirstDay
         v-if="view && session.keeps"
         :key="session.keeps"

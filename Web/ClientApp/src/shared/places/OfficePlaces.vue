@@ -19,6 +19,10 @@ nav {
   padding: 2px 4px;
 }
 nav > a {
+  flex-basis: auto;
+  min-width: 44px;
+  padding-inline: 2px;
+  white-space: nowrap;
   color: var(--ink);
 }
 @media (min-width: 768px) {

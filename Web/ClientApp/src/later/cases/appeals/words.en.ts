@@ -19,7 +19,8 @@ const words: typeof zh = {
   names: 'Who took part (optional; they will not review it)',
   decision: 'The decision',
   figures: 'The disputed figures',
-  figuresFollow: 'The figures come from the meetings’ records. An answer does not change them, but correcting a record does.',
+  figuresFollow:
+    'The figures come from the meetings’ records. An answer does not change them, but correcting a record does.',
   made: '{body}, {day}',
   reason: 'Reason: {reason}',
   dueBy: 'The review has to be decided by {day}.',

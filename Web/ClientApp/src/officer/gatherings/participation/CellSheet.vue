@@ -26,15 +26,17 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ close: [] }>()
 const { t, term, count, dayClock, yearMonth } = useFormat()
-const { first, items, next, refusal, load, more } = usePaged<CellMeeting, { name: string }>(async (_, from) => {
-  const page = await get('/api/nodes/{id}/participation/meetings', {
-    id: props.cell.node,
-    month: props.cell.month,
-    offset: from ? Number(from) : undefined,
-    ...filterQuery(props.filter),
-  })
-  return { name: page.name, items: page.meetings, next: page.next?.toString() }
-})
+const { first, items, next, refusal, load, more } = usePaged<CellMeeting, { name: string }>(
+  async (_, from) => {
+    const page = await get('/api/nodes/{id}/participation/meetings', {
+      id: props.cell.node,
+      month: props.cell.month,
+      offset: from ? Number(from) : undefined,
+      ...filterQuery(props.filter),
+    })
+    return { name: page.name, items: page.meetings, next: page.next?.toString() }
+  },
+)
 watch(() => props.revision, load)
 const isDisputing = ref(false)
 const title = computed(() =>

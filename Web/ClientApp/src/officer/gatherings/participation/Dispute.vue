@@ -20,7 +20,10 @@ const obstacle = computed(() =>
 )
 const section = useTemplateRef('section')
 // It takes the place of the button that had the focus.
-onMounted(() => section.value?.focus())
+onMounted(() => {
+  section.value?.focus({ preventScroll: true })
+  section.value?.scrollIntoView({ block: 'start' })
+})
 </script>
 
 <template>
@@ -36,7 +39,13 @@ onMounted(() => section.value?.focus())
       </template>
     </p>
     <p>{{ t(`participation.dispute.${obstacle ?? 'above'}`) }}</p>
-    <button v-if="!obstacle" type="button" class="button" data-testid="dispute-write" @click="isWriting = true">
+    <button
+      v-if="!obstacle"
+      type="button"
+      class="button"
+      data-testid="dispute-write"
+      @click="isWriting = true"
+    >
       {{ t('participation.dispute.write') }}
     </button>
     <DisputeSheet v-if="isWriting" v-bind="props" @close="isWriting = false" />

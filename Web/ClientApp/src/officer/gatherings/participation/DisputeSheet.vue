@@ -15,7 +15,10 @@ const { t } = useFormat()
 const grounds = ref('')
 const { readership, fault, preview, file } = useAppeal(() => ({
   typed: { kind: 'participation', body: props.cell.node, day: `${props.cell.month}-01` },
-  subject: t('participation.dispute.subject', { title: props.title }).slice(0, lengthOf('FileAppeal.subject')),
+  subject: t('participation.dispute.subject', { title: props.title }).slice(
+    0,
+    lengthOf('FileAppeal.subject'),
+  ),
   // The figures may be corrected later, so the case keeps those that were disputed.
   text: `${props.figures}\n${grounds.value}`,
 }))

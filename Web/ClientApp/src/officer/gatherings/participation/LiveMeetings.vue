@@ -17,10 +17,10 @@ const shown = computed(() => (showsAll.value ? meetings.value : meetings.value.s
 const unlisted = computed(() => (props.live ? countUnlisted(props.live) : 0))
 const rounds = computed(() => meetings.value.filter((it) => it.round))
 
-function lineOf({ hostName, topic, type, closesAt }: RunningMeeting): string {
-  const left = spanOf(Math.max(60_000, closesAt - now.value), locale.value).join(' ')
-  return [hostName, topic && term('type', type), t('participation.left', { left })].filter(Boolean).join(' · ')
-}
+const hostOf = ({ hostName, topic, type }: RunningMeeting) =>
+  topic ? `${hostName} · ${term('type', type)}` : hostName
+const timeLeft = ({ closesAt }: RunningMeeting) =>
+  spanOf(Math.max(60_000, closesAt - now.value), locale.value).join(' ')
 </script>
 
 <template>
@@ -30,10 +30,11 @@ function lineOf({ hostName, topic, type, closesAt }: RunningMeeting): string {
     <ul v-if="shown.length" class="stack">
       <li v-for="it in shown" :key="it.id" class="card" data-testid="participation-meeting">
         <h3>{{ it.topic ?? term('type', it.type) }}</h3>
-        <p class="tiny quiet">{{ lineOf(it) }}</p>
+        <p class="tiny quiet">{{ hostOf(it) }}</p>
         <Bar :share="it.seats.expected && it.seats.inside / it.seats.expected" />
         <p class="tiny quiet">
-          {{ count(it.seats.inside) }}/{{ count(it.seats.expected) }} {{ t('participation.seated') }}
+          {{ count(it.seats.inside) }}/{{ count(it.seats.expected) }} {{ t('participation.seated') }} ·
+          {{ t('participation.left', { left: timeLeft(it) }) }}
         </p>
       </li>
     </ul>

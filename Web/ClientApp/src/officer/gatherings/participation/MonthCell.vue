@@ -24,13 +24,13 @@ const sentence = computed(() => {
   <button type="button" data-testid="participation-cell">
     <span class="sr-only">{{ sentence }}</span>
     <span v-if="!cell.meetings" class="quiet" aria-hidden="true">–</span>
-    <span v-else aria-hidden="true">
+    <span v-else aria-hidden="true" :title="sentence">
       <template v-if="cell.rate !== undefined">
         <span class="rate">{{ cell.rate }}%</span>
         <Bar :share="cell.rate / 100" />
       </template>
       <span class="tiny quiet">
-        {{ t('participation.times', { n: count(cell.meetings) }) }}{{ cell.isOnlyFromAbove ? '↑' : ''
+        {{ t('participation.times', { n: count(cell.meetings) }) }}{{ cell.isOnlyFromAbove ? '※' : ''
         }}{{ cell.isProvisional ? '*' : '' }}
       </span>
     </span>

@@ -174,10 +174,10 @@ td.now {
   width: auto;
 }
 .year .name {
-  width: 156px;
+  width: 172px;
 }
 .year .now {
-  width: 88px;
+  width: 84px;
 }
 .sum > :not(.now) {
   font-weight: 600;

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue'
 import { link } from '@/shared/api/http'
+import type { ParticipationSummary } from '@/shared/api/schema'
 import Icon from '@/shared/components/Icon.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
@@ -34,12 +35,15 @@ const posts = usePosts()
 const showsYear = useWide(1000)
 const hasSideColumn = useWide(1400)
 const { running, node, year, month, filter, cell } = useChoices(() => props.id ?? posts.value[0]?.node ?? '')
-const { data: summary, load: loadSummary } = useGet('/api/nodes/{id}/participation/summary', () => ({
+const { data: latestSummary, load: loadSummary } = useGet('/api/nodes/{id}/participation/summary', () => ({
   id: node.value,
   month: month.value,
 }))
+// The line names its month, so it can stay while another month is read. The page then does not move under the finger.
+const summary = shallowRef<ParticipationSummary>()
+watch([node, latestSummary], ([id, read], [before]) => (read || id !== before) && (summary.value = read))
 /** A phone shows the month of the top line, which in January may be last December. */
-const shownMonth = computed(() => month.value ?? summary.value?.month ?? running.value)
+const shownMonth = computed(() => month.value ?? latestSummary.value?.month ?? running.value)
 const tableYear = computed(() => (showsYear.value ? year.value : yearOf(shownMonth.value)))
 const { table, lines, refusal, toggle, refresh } = useTable(() => ({
   node: node.value,
@@ -47,7 +51,10 @@ const { table, lines, refusal, toggle, refresh } = useTable(() => ({
   filter: filter.value,
 }))
 
-const live = useLiveFigures(() => [node.value, ...lines.value.flatMap((it) => (it.isUnfolded ? it.row.id : []))])
+const live = useLiveFigures(() => [
+  node.value,
+  ...lines.value.flatMap((it) => (it.isUnfolded ? it.row.id : [])),
+])
 const revision = ref(0)
 function reload(): void {
   revision.value++
@@ -61,7 +68,9 @@ useFigureChanges(
 )
 
 // These two stay while another year is read, so that the controls do not move.
-const countsBranches = computed<boolean>((last) => (table.value ? isAboveBranches(table.value.top.kind) : !!last))
+const countsBranches = computed<boolean>((last) =>
+  table.value ? isAboveBranches(table.value.top.kind) : !!last,
+)
 const firstYear = computed<number>((last) => table.value?.firstYear ?? last ?? tableYear.value)
 const years = computed(() => {
   const latest = Math.max(yearOf(running.value), tableYear.value)
@@ -183,7 +192,9 @@ const holdsPostIn = (id: string) => !!session.me?.offices.some((it) => it.node =
         >
           <div v-if="!id && filter === 'all'" class="row">
             <RouterLink class="button slim" to="/summon">{{ t('nav.summon') }}</RouterLink>
-            <RouterLink class="button slim" to="/org/late-entry">{{ t('participation.lateEntry') }}</RouterLink>
+            <RouterLink class="button slim" to="/org/late-entry">{{
+              t('participation.lateEntry')
+            }}</RouterLink>
           </div>
         </StateBlock>
         <MonthTable
@@ -196,11 +207,11 @@ const holdsPostIn = (id: string) => !!session.me?.offices.some((it) => it.node =
           @open="cell = $event"
           @choose="month = $event"
         />
-        <ul class="row tiny quiet legend">
+        <ul class="row tiny quiet signs">
           <li><i />{{ t('participation.legend.rate') }}</li>
           <li>– {{ t('participation.legend.none') }}</li>
           <li>* {{ t('participation.legend.provisional') }}</li>
-          <li>↑ {{ t('participation.legend.fromAbove') }}</li>
+          <li>※ {{ t('participation.legend.fromAbove') }}</li>
         </ul>
         <p class="tiny quiet">{{ t('participation.howCounted') }}</p>
         <Trend v-if="table.top.meetings" :row="table.top" :year="table.year" />
@@ -280,10 +291,10 @@ h1:not(.sr-only) {
 .icon:disabled {
   color: var(--line);
 }
-.legend {
+.signs {
   gap: 2px 16px;
 }
-.legend i {
+.signs i {
   display: inline-block;
   width: 20px;
   height: 8px;

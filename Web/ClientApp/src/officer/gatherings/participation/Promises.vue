@@ -62,7 +62,9 @@ const daysLate = ({ due }: OpenPromise) =>
       :aria-expanded="showsAll"
       @click="showsAll = !showsAll"
     >
-      {{ t(`participation.${showsAll ? 'fewer' : 'morePromises'}`, { n: count(open.length + unlisted - most) }) }}
+      {{
+        t(`participation.${showsAll ? 'fewer' : 'morePromises'}`, { n: count(open.length + unlisted - most) })
+      }}
     </button>
   </section>
 </template>

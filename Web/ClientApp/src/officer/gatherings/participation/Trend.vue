@@ -30,7 +30,8 @@ const option = computed<Option>(() => {
         axisLabel: { color: text, formatter: '{value}%' },
         splitLine: { lineStyle: { color: line } },
       },
-      { ...numbers(), splitLine: { show: false } },
+      // The bars keep to the lower half, clear of the line.
+      { ...numbers(), max: 2 * Math.max(...cells.map((it) => it.meetings)), splitLine: { show: false } },
     ],
     series: [
       {

@@ -10,4 +10,5 @@ export function meetingNow({ own, meetings }: ParticipationLive, countsBranches:
 }
 
 /** How many meetings run that the event does not list. Those of a level above are listed, but not counted as running. */
-export const countUnlisted = ({ own, meetings }: ParticipationLive) => Math.max(0, own.running - meetings.length)
+export const countUnlisted = ({ own, meetings }: ParticipationLive) =>
+  Math.max(0, own.running - meetings.length)

@@ -35,7 +35,9 @@ export function cellOf(row: ParticipationRow, month: string): Cell {
     expected,
     present,
     // 100% says that everybody came, so nothing is rounded up to it.
-    rate: expected ? Math.min(Math.round((100 * present) / expected), present < expected ? 99 : 100) : undefined,
+    rate: expected
+      ? Math.min(Math.round((100 * present) / expected), present < expected ? 99 : 100)
+      : undefined,
     isProvisional: of(row.unsigned) > 0,
     isOnlyFromAbove: meetings > 0 && meetings === of(row.fromAbove),
   }
@@ -52,4 +54,6 @@ export function linesOf(top: ParticipationRow, folded: ReadonlySet<string>): Lin
 }
 
 export const findRow = (row: ParticipationRow, id: string): ParticipationRow | undefined =>
-  row.id === id ? row : row.below?.reduce<ParticipationRow | undefined>((it, next) => it ?? findRow(next, id), undefined)
+  row.id === id
+    ? row
+    : row.below?.reduce<ParticipationRow | undefined>((it, next) => it ?? findRow(next, id), undefined)

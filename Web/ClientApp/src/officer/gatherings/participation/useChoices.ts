@@ -27,7 +27,8 @@ export function useChoices(firstNode: () => string) {
   })
   const year = computed({
     get: () => yearOf(parseMonth(`${String(query.value.year)}-01`) ?? running.value),
-    set: (year) => choose({ year, month: undefined }),
+    set: (year) =>
+      choose({ year, month: year === yearOf(running.value) ? running.value.slice(5) : undefined }),
   })
   /** The month of the top line. In the running year the hub picks one, until the reader does. */
   const month = computed({

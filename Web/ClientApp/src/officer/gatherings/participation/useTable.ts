@@ -22,7 +22,8 @@ export function useTable(chosen: () => { node: string; year: number; filter: Fil
       return tables.get(key)!
     }
     async function complete(row: ParticipationRow): Promise<ParticipationRow> {
-      const { below, more } = !row.below && row.more && requested.has(row.id) ? (await readOne(row.id)).top : row
+      const { below, more } =
+        !row.below && row.more && requested.has(row.id) ? (await readOne(row.id)).top : row
       return { ...row, more, below: below && (await Promise.all(below.map(complete))) }
     }
     const table = await readOne(node)

@@ -1,7 +1,7 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  reached: 'In {month}, {present} of {expected} people came at least once.',
+  reached: 'In {month}, {present} of the {expected} people expected came at least once.',
   metOnly: 'One meeting was held in {month}. | {n} meetings were held in {month}.',
   notMet: 'No meeting has ended in {month}.',
   branchesMet: '{met} of 1 branch met. | {met} of {n} branches met.',

@@ -1,5 +1,5 @@
 export default {
-  reached: '{month}，{expected} 人中有 {present} 人至少参加了一次。',
+  reached: '{month}，应到的 {expected} 人中有 {present} 人至少参加了一次。',
   metOnly: '{month}开了 {n} 次会。',
   notMet: '{month}还没有已结束的会议。',
   branchesMet: '{n} 个支部中 {met} 个开了会。',
@@ -69,7 +69,8 @@ export default {
     missing: '漏记的会可以补上：',
     above: '上级召集的会议记错了，或者对算法有异议，请上级核对。',
     topmost: '系统里没有更上一级的组织，所以不能在这里向上级提出。',
-    virtual: '虚拟支部的数字只来自它自己的会议，不计入上级的合计，也不能在这里向上级提出。其他问题请联系指导本支部的组织。',
+    virtual:
+      '虚拟支部的数字只来自它自己的会议，不计入上级的合计，也不能在这里向上级提出。其他问题请联系指导本支部的组织。',
     write: '向上级提出异议',
     subject: '对参与数字的异议：{title}',
     grounds: '哪里不对，应该是多少',

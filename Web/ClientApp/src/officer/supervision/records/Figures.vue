@@ -47,9 +47,12 @@ const groups = computed(() => ({
         <p class="small quiet">{{ t(`records.figures.${group}Line`) }}</p>
         <FigureList :ratios="ratios" :node="data.node" :period="data.period" :as-of="data.asOf" />
       </section>
-      <RouterLink class="button" :to="participation(data.node, data.period)" data-testid="figures-participation">{{
-        t('records.figures.participation')
-      }}</RouterLink>
+      <RouterLink
+        class="button"
+        :to="participation(data.node, data.period)"
+        data-testid="figures-participation"
+        >{{ t('records.figures.participation') }}</RouterLink
+      >
       <RouterLink class="button" :to="`/stats/${data.node}`">{{ t('records.figures.roster') }}</RouterLink>
     </template>
   </div>
