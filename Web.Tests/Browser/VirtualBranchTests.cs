@@ -95,14 +95,12 @@ public sealed class VirtualBranchTests(DemoHub hub) : IClassFixture<DemoHub>
 
     private static async Task ReadParticipation(Visitor leader)
     {
-        var before = new Uri(leader.Page.Url).AbsolutePath;
-        await leader.GoAsync("/groups");
-        await leader.Page.GetByRole(AriaRole.Link, new() { Name = Name }).ClickAsync();
         await leader.TapAsync("virtual-participation");
         await Expect(leader.At("participation-row")).ToContainTextAsync(Name);
         await leader.At("participation-meeting").WaitForAsync();
         await Look.LookAsync(leader, "virtual-participation");
-        await leader.GoAsync(before);
+        await leader.Page.GoBackAsync();
+        await leader.At("virtual-leave").WaitForAsync();
     }
 
     private static async Task Found(Visitor founder)

@@ -10,7 +10,8 @@ const words: typeof zh = {
     me: 'Me',
     search: 'Search',
     notices: 'Notifications',
-    participation: 'Participation',
+    // The narrow rail breaks it at the soft hyphen.
+    participation: 'Partici\u00adpation',
     desk: 'Inbox',
     members: 'Members',
     meetings: 'Meetings',
