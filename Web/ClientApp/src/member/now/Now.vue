@@ -36,6 +36,9 @@ const FirstDay = defineAsyncComponent(() =>
 const PeopleReminder = defineAsyncComponent(() =>
   import('@/officer/supervision/yearend/today').then((it) => it.peopleReminder()).catch(() => () => null),
 )
+const ParticipationLine = defineAsyncComponent(() =>
+  import('@/officer/gatherings/participation/today').then((it) => it.todayLine()).catch(() => () => null),
+)
 /** Today is short: of each kind it shows this many. The rest is under 会议, 通知 and 我的申请. */
 const MAX_ROWS = 1
 const { t, term, day, clock } = useFormat()
@@ -47,7 +50,12 @@ const session = useSession()
 const study = useStudy()
 const lists = useConsultations()
 // An emergency stands above everything, so the page waits for the week rather than move when it arrives.
-const view = computed(() => (study.week || study.refusal ? now.view : undefined))
+const view = computed(() =>
+  study.week || study.refusal
+    ? now.view && (sitemap.value?.withoutBranchesBelow(now.view, session) ?? now.view)
+    : undefined,
+)
+const oversees = computed(() => sitemap.value?.overseesBranches(session))
 const isCrowded = computed(() => !wide.value && !!(view.value?.live.length || view.value?.planned.length))
 const closesYear = computed(
   () =>
@@ -114,12 +122,19 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
         <Loading v-else as="hall" />
       </template>
       <Sessions v-else :live="view.live" :planned="view.planned" :branch="view.branch" @changed="now.put">
-        <StateBlock class="card" data-testid="now-quiet" :title="t('now.quietTitle')" :text="t('now.quiet')">
+        <StateBlock
+          v-if="!oversees"
+          class="card"
+          data-testid="now-quiet"
+          :title="t('now.quietTitle')"
+          :text="t('now.quiet')"
+        >
           <RouterLink v-if="session.opens(['operations', 'clerk'])" class="button slim" to="/summon">{{
             t('now.summonFirst')
           }}</RouterLink>
         </StateBlock>
       </Sessions>
+      <ParticipationLine v-if="view && oversees" />
       <FirstDay
         v-if="view && session.keeps"
         :key="session.keeps"

@@ -18,6 +18,9 @@ const words: typeof zh = {
   subject: 'What was decided',
   names: 'Who took part (optional; they will not review it)',
   decision: 'The decision',
+  figures: 'The disputed figures',
+  figuresFollow:
+    'The figures come from the meetings’ records. An answer does not change them, but correcting a record does.',
   made: '{body}, {day}',
   reason: 'Reason: {reason}',
   dueBy: 'The review has to be decided by {day}.',
@@ -39,6 +42,7 @@ const words: typeof zh = {
     enrolment: 'Removed from the class “{what}”',
     stint: 'Stint “{what}” not confirmed',
     withdrawnReview: 'Review of {what} withdrawn',
+    participation: 'Participation figures of {what}',
     voidMeeting: 'Meeting “{what}” voided',
     proposal: 'Proposal “{what}” declined',
     exclusion: 'Left out of the voting base of {what}',
