@@ -9,7 +9,7 @@ namespace Demo.Seed;
 
 /// <summary>
 /// A year of meetings in every branch: a theme day and a committee meeting in most months, a flash gathering now and then,
-/// and two sessions of each committee. They are written once the hub serves, the latest month first, so the start does not
+/// and two sessions of each committee with their promises. They are written once the hub serves, the latest month first, so the start does not
 /// wait for them. A branch's month that has a meeting is left alone, so a start that was cut short goes on later.
 /// </summary>
 /// <param name="away">Somebody who comes to none of them.</param>
@@ -82,7 +82,11 @@ internal sealed class DemoParticipation(IServiceProvider services, string away, 
                     var meetings = Plan(host, nth, new Random((serial * 1_000) + nth), noon, own, officers);
                     foreach (var meeting in meetings.Where(static it => it.People.Count > 0))
                     {
-                        (meeting with { IsSigned = meeting.At < _now.AddDays(-(nth % 20)) }).AddTo(changes);
+                        var id = (meeting with { IsSigned = meeting.At < _now.AddDays(-(nth % 20)) }).AddTo(changes);
+                        if (host.Kind == NodeKind.Committee)
+                        {
+                            DemoPromises.AddTo(changes, id, meeting, _now);
+                        }
                     }
                 }
 

@@ -42,7 +42,8 @@ internal sealed record DemoPastMeeting(
     public static RosterLine LineOf(string member, string name, string unit, Category category, Relation relation) =>
         new(member, name, unit, category, relation, true, category == Category.Full && relation == Relation.Registered);
 
-    public void AddTo(Changes changes)
+    /// <summary>Returns the meeting's id.</summary>
+    public string AddTo(Changes changes)
     {
         var (id, end) = ($"g-{Guid.NewGuid():N}"[..24], At.AddMinutes(Minutes));
         var byPresence = People.ToLookup(static it => it.Presence, static it => it.Line.Member);
@@ -90,5 +91,6 @@ internal sealed record DemoPastMeeting(
                 $"insert into attendance_mark (gathering, member, inside, at) select gathering, member, 0, {end} from attendance_mark where gathering = {id}"
             )
             .TouchGathering(id);
+        return id;
     }
 }

@@ -61,10 +61,11 @@ internal sealed class SeatReporter(IGrainBase grain, IGrainFactory grains, TimeP
     private static Dictionary<string, RunningMeeting> Describe(Room room, SeatTally seats)
     {
         var (info, showsTopic) = (room.Info, room.Info.Type.ShowsTopicOutside(room.Info.Node));
+        var host = seats.Placement.Host;
         var meeting = new RunningMeeting(
             info.Id,
             info.Node,
-            info.NodeName,
+            host.Branch == host ? host.Name : BranchOfGroup.PlaceName(host.Branch.Name, host.Name),
             info.Type,
             showsTopic ? info.Topic : null,
             room.HeldAt,

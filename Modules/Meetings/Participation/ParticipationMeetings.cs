@@ -80,8 +80,10 @@ internal sealed class ParticipationMeetings(HubDatabase database) : IFeature
     public Task<IReadOnlyList<TurnoutLine>> Read(Sql which, int count, int offset, CancellationToken cancellation) =>
         database.Query<TurnoutLine>(
             $"""
-            select t.node, g.id, g.opened_at as at, g.type, g.topic as stored_topic, g.node as host, n.name as host_name,
-                n.path as host_path, g.summoner, t.from_above, t.signed, t.unnamed, t.expected, t.present, t.excused,
+            select t.node, g.id, g.opened_at as at, g.type, g.topic as stored_topic, g.node as host,
+                {BranchOfGroup.PlaceName(
+                $"n"
+            )} as host_name, n.path as host_path, g.summoner, t.from_above, t.signed, t.unnamed, t.expected, t.present, t.excused,
                 t.own_expected, t.own_present
             from meeting_turnout t cross join gathering g cross join node n
             where {which} and g.id = t.gathering and n.id = g.node and g.opened_at is not null

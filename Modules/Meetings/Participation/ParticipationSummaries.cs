@@ -80,7 +80,8 @@ internal sealed class ParticipationSummaries(HubDatabase database, HubCalendar c
         );
         var open = await database.Query<PromiseRow>(
             $"""
-            select g.id as gathering, g.node as host, n.name as host_name, g.type, r.text, coalesce(r.outcome_due, r.due) as due
+            select g.id as gathering, g.node as host, {BranchOfGroup.PlaceName($"n")} as host_name, g.type, r.text,
+                coalesce(r.outcome_due, r.due) as due
             {replies} and {OpinionReplies.IsOpenPromise} order by 6, r.at, r.opinion
             """,
             cancellation
