@@ -26,6 +26,7 @@ internal sealed class GatheringGrain(
 
     /// <summary>The web nodes that have subscribed, and relay the room's changes to their connections.</summary>
     private readonly RelaySet _relays = new();
+    private readonly UnitFeed _units = new();
 
     /// <summary>The room's own clock. It is null unless the room is open.</summary>
     private RoomClock? _roomClock;
@@ -253,6 +254,17 @@ internal sealed class GatheringGrain(
                 ? room.RollCall.GetRosterPage(after, count, only, room.Terms.ClosedAt ?? Now)
                 : new RosterPage([], null, new Counts(0, 0, 0, 0, 0, 0))
         );
+
+    public Task<RoomUnits?> WatchUnits() =>
+        Task.FromResult(Turn.State is { IsOpen: true } room ? _units.Watch(room, Now) : null);
+
+    public Task<UnitRoster> GetUnitRoster(Actor actor, string node, bool withBelow) =>
+        Task.FromResult(
+            FindVisibleRoom(actor)?.Units.GetRoster(actor, node, withBelow, Now) ?? new UnitRoster(Turn.Missing, [])
+        );
+
+    public Task<bool> LooksAfter(Actor actor, string member) =>
+        Task.FromResult(Turn.State?.Units.LooksAfter(actor, member) == true);
 
     public async Task<MeetingVotes?> GetVotes(Actor actor) =>
         (await FindReadableRoom(actor))?.VoteAccess.VotesFor(actor);
@@ -490,8 +502,15 @@ internal sealed class GatheringGrain(
         if (!_relays.IsEmpty && (hasChanges || work.IsTick))
         {
             var roster = work.IsTick || !room.IsOpen ? room.Attendance.TakeChanges(work.At) : [];
+            var units = work.IsTick && room.IsOpen ? _units.TakeChange(room, work.At) : null;
             _publishedMicrophones = microphones;
-            _relays.Publish(room.Log.ToFrame(work, room.Counts, roster) with { Microphones = microphones });
+            _relays.Publish(
+                room.Log.ToFrame(work, room.Counts, roster) with
+                {
+                    Microphones = microphones,
+                    Units = units,
+                }
+            );
         }
     }
 }

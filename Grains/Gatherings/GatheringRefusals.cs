@@ -188,6 +188,13 @@ public static class GatheringRefusals
         429
     );
 
+    public static readonly Refusal RemindedByColleague = new(
+        "gathering.reminded-by-colleague",
+        "已经有负责人提醒过了，10 分钟内不再重复提醒。",
+        "An officer has already reminded them, so they are not rung again within 10 minutes.",
+        429
+    );
+
     public static readonly Refusal ExcuseReason = new(
         "gathering.excuse-reason",
         $"请填写请假事由，最多 {RoomLimits.ReasonCodePoints} 个字。",

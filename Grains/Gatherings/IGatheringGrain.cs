@@ -42,6 +42,21 @@ public interface IGatheringGrain : IRoomGrain
     Task<RosterPage> GetRoster(int after, int count, Presence? only);
 
     /// <summary>
+    /// Returns the seats by organisation, and has the frames carry their changes for <see cref="RoomLimits.RelayLease"/>.
+    /// Returns null unless the gathering is open. The caller must show each officer only their part.
+    /// </summary>
+    [Alias("watch-units")]
+    Task<RoomUnits?> WatchUnits();
+
+    /// <summary>Returns one organisation's people, to the gathering's officers and to the organisation's own.</summary>
+    [Alias("unit-roster"), ReadOnly]
+    Task<UnitRoster> GetUnitRoster(Actor actor, string node, bool withBelow);
+
+    /// <summary>Whether the actor is one of the member's own officers in this gathering of a level above.</summary>
+    [Alias("looks-after"), ReadOnly]
+    Task<bool> LooksAfter(Actor actor, string member);
+
+    /// <summary>
     /// Signs the draft of the minutes or, if a reason is given, signs an amended version. It is idempotent for a
     /// version.
     /// </summary>

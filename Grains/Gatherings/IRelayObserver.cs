@@ -47,6 +47,10 @@ public sealed record RoomFrame(
     /// <summary>The open microphones, or null if none has been opened yet.</summary>
     [Id(9)]
     public OpenMicrophones? Microphones { get; init; }
+
+    /// <summary>The seats by organisation, if they have changed and an officer watches them.</summary>
+    [Id(10)]
+    public RoomUnits? Units { get; init; }
 }
 
 /// <summary>What somebody who joins late needs: the room's current state, with its latest messages.</summary>

@@ -33,6 +33,8 @@ public sealed class Room : IConversationHost, ISteeredRoom
         Excusing = new Excusing(this);
         Chairing = new Chairing(this);
         Leading = new Leading(this);
+        Reminding = new Reminding(this);
+        Units = new UnitSeating(this);
         Agenda = new Agenda(this);
         Floor = new Floor(this);
         Questions = new QuestionTime(this);
@@ -82,8 +84,12 @@ public sealed class Room : IConversationHost, ISteeredRoom
     /// <summary>Who chairs, who takes the minutes, and who observes.</summary>
     public Chairing Chairing { get; }
 
-    /// <summary>Officers' commands, such as muting a member or reminding the absent.</summary>
+    /// <summary>Officers' commands, such as muting a member.</summary>
     public Leading Leading { get; }
+    public Reminding Reminding { get; }
+
+    /// <summary>The people by organisation, and the officers who look after them.</summary>
+    public UnitSeating Units { get; }
     public Agenda Agenda { get; }
 
     /// <summary>The queue of raised hands, and whose turn it is to speak.</summary>
@@ -305,7 +311,7 @@ public sealed class Room : IConversationHost, ISteeredRoom
         Lifecycle.Apply(entry);
         Reopening.Apply(entry);
         RollCall.Apply(entry);
-        Leading.Apply(entry);
+        Reminding.Apply(entry);
         Floor.Apply(entry);
         Polling.Polls.Apply(entry);
         Rounds.Apply(entry);

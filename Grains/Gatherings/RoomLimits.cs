@@ -99,6 +99,9 @@ public static class RoomLimits
     public const int AppealDays = 30;
     public static readonly TimeSpan SummonAgainEvery = TimeSpan.FromMinutes(1);
 
+    /// <summary>For this long, somebody whom one officer has reminded is not rung by another.</summary>
+    public static readonly TimeSpan RemindAfterColleague = TimeSpan.FromMinutes(10);
+
     /// <summary>If the system clock is set by less than this, the room does not announce a new closing time.</summary>
     public static readonly TimeSpan ClockSlack = TimeSpan.FromSeconds(5);
 }

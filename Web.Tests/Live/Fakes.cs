@@ -162,6 +162,13 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<RosterPage> GetRoster(int after, int count, Presence? only) => throw new NotSupportedException();
 
+    public Task<RoomUnits?> WatchUnits() => throw new NotSupportedException();
+
+    public Task<UnitRoster> GetUnitRoster(Actor actor, string node, bool withBelow) =>
+        throw new NotSupportedException();
+
+    public Task<bool> LooksAfter(Actor actor, string member) => throw new NotSupportedException();
+
     public Task<SignAnswer> SignMinutes(
         Actor actor,
         int version,

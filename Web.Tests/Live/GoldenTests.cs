@@ -367,6 +367,18 @@ public sealed class GoldenTests
                 )
             );
         },
+        ["units"] = static () =>
+            FakeOutlet.Text(
+                Events.Units(
+                    new UnitsEvent(
+                        "g-1",
+                        Whole: true,
+                        [new UnitSeats("b-1", "仓储党支部", NodeKind.Branch, "b-0", new SeatCounts(34, 29, 2, 29), 7)],
+                        ["b-1"],
+                        Arriving: false
+                    )
+                )
+            ),
         ["branch"] = static () => FakeOutlet.Text(Events.Branch(new BranchLive("b-1", 7, At))),
         ["news"] = static () =>
             FakeOutlet.Text(

@@ -93,6 +93,8 @@ public static class Rehearsals
                     StringComparison.Ordinal
                 ),
                 _ when NeedsVirtual(row) => path.Replace("{id}", scene.Virtual, StringComparison.Ordinal),
+                "/api/gatherings/{id}/units/people" =>
+                    $"/api/gatherings/{scene.Gathering}/units/people?node={Tenant.Branch}",
                 "/api/transfers/units" when method == "GET" =>
                     $"{path}?source={Tenant.Branch}&target={Tenant.Elsewhere}",
                 _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace(
@@ -445,7 +447,7 @@ public static class Rehearsals
             // Somebody with a column of their own: one's own absence needs no officer.
             "Excuse" => [gathering, $"\"{Tenant.NonRegistered.Id}\"", "\"出差\""],
             "Remind" => [gathering, $"\"{Tenant.Spare.Id}\""],
-            "WatchRoster" => [gathering, "true"],
+            "WatchRoster" or "WatchUnits" => [gathering, "true"],
             "WatchBranch" or "WatchParticipation" => [$"\"{Tenant.Branch}\"", "true"],
             "WatchItem" => [$"\"{scene.Study}\"", "true"],
             "WatchPages" => ["true"],

@@ -53,6 +53,8 @@ public sealed class ActivityHub(
 
     public Task<IHubAnswer> WatchRoster(string? gathering, bool on) => rooms.WatchRoster(Caller, gathering, on);
 
+    public Task<IHubAnswer> WatchUnits(string? gathering, bool on) => rooms.WatchUnits(Caller, gathering, on);
+
     /// <summary>Returns the room of the caller's discussion group, while the meeting is split into groups.</summary>
     public Task<IHubAnswer> FindGroup(string? gathering) => rooms.FindGroup(Caller, gathering);
 

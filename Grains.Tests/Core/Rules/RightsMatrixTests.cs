@@ -147,14 +147,7 @@ public sealed class RightsMatrixTests
             typeof(RaiseHand),
             typeof(AskQuestion)
         ),
-        .. Of(
-            "one's own, else Lead",
-            typeof(ExcuseMember),
-            typeof(WithdrawExcuse),
-            typeof(LowerHand),
-            typeof(EndFloor),
-            typeof(CloseMicrophone)
-        ),
+        .. Of("one's own, else Lead", typeof(LowerHand), typeof(EndFloor), typeof(CloseMicrophone)),
         .. Of("inside: the chair, the lecturer, who has the floor, or anybody in free talk", typeof(OpenMicrophone)),
         .. Of("the chair, the lecturer, or who has the floor", typeof(ShowPage), typeof(CueFilm)),
         .. Of("inside: a screen as for slides, a camera as for a microphone", typeof(OpenFeed)),
@@ -187,7 +180,9 @@ public sealed class RightsMatrixTests
             "Lead",
             [.. HubModules.Types.Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOfficerCommand)))]
         ),
-        .. Of("Lead; one's own 离场", typeof(MarkOnSite)),
+        .. Of("one's own, else Lead or the member's own officers", typeof(ExcuseMember), typeof(WithdrawExcuse)),
+        .. Of("Lead or the member's own officers", typeof(Remind), typeof(RemindUnit)),
+        .. Of("Lead or the member's own officers; one's own 离场", typeof(MarkOnSite)),
         .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
         .. Of("a guest who has entered", typeof(GuestHere)),
         .. Of("reads only one's own notices", typeof(NoticeRequest)),

@@ -81,6 +81,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     public AttendanceMark? SetOnSite(Attendee who, bool on, DateTimeOffset now)
     {
         (who.OnSite, who.Lost) = (on, null);
+        Seats?.Revise(who);
         MarkChanged(who.Member);
         AttendeeChanged?.Invoke(who);
         return SetInside(who, inside: on || who.Connected, now);
@@ -123,6 +124,7 @@ public sealed class AttendanceState(bool inLifeGroup = false)
         {
             var (inside, presence) = (who.Inside, who.Presence);
             who.Excuse = excuse.IsWithdrawn ? null : excuse;
+            Seats?.Revise(who);
             Recount(who, inside, presence);
         }
     }
@@ -267,19 +269,12 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     /// <summary>Marks the member's roster line as changed, for <see cref="TakeChanges"/>.</summary>
     public void MarkChanged(string member) => _changed.Add(member);
 
-    /// <summary>Records that a member was reminded to come. Null stands for everybody who is absent.</summary>
-    public void Remind(string? member, DateTimeOffset at)
+    /// <summary>Records that a person was reminded to come.</summary>
+    public void Remind(Attendee who, DateTimeOffset at, string? by = null)
     {
-        IEnumerable<Attendee> reminded = member is null
-            ? _people.Values.Where(static w => w.Presence == Presence.Absent)
-            : [_people[member]];
-        foreach (var who in reminded)
-        {
-            if (who.RemindedAt is null || who.RemindedAt <= at)
-            {
-                who.RemindedAt = at;
-            }
-        }
+        (who.RemindedAt, who.RemindedBy) = (at, by);
+        MarkChanged(who.Member);
+        Seats?.Revise(who);
     }
 
     /// <summary>Roster lines that changed since the last call.</summary>

@@ -61,6 +61,9 @@ public sealed class Attendee(string member, string name, RosterLine? line, bool 
     /// <summary>When this person was last reminded to come.</summary>
     public DateTimeOffset? RemindedAt { get; set; }
 
+    /// <summary>Who reminded them. It is not stored, so after a reload every officer counts as another one.</summary>
+    public string? RemindedBy { get; set; }
+
     /// <summary>When the last device was lost, and the deadline to reconnect without a break.</summary>
     public (DateTimeOffset At, DateTimeOffset Until)? Lost { get; set; }
 

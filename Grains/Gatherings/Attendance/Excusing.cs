@@ -4,7 +4,8 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The part of a gathering's (meeting's) room that decides excuses (请假, leave of absence) and their withdrawal.
-/// Members excuse themselves; an officer can excuse anyone. The writes go into the unit of work, which the grain commits.
+/// Members excuse themselves; the meeting's officers can excuse anyone, and a branch's their own people. The writes go
+/// into the unit of work, which the grain commits.
 /// </summary>
 public sealed class Excusing(Room room)
 {
@@ -12,7 +13,8 @@ public sealed class Excusing(Room room)
     public RoomAnswer DecideExcuse(ExcuseMember excuse, UnitOfWork work)
     {
         var reason = PlainText.Clean(excuse.Reason);
-        if (excuse.Member != excuse.Actor.Member && !room.IsOfficer(excuse.Actor))
+        var isOfficer = room.IsOfficer(excuse.Actor) || room.Units.LooksAfter(excuse.Actor, excuse.Member);
+        if (excuse.Member != excuse.Actor.Member && !isOfficer)
         {
             return room.RefuseNonOfficer(excuse.Actor);
         }
@@ -22,12 +24,7 @@ public sealed class Excusing(Room room)
         var erasesReason = reason == Excuse.NoReason && who?.Excuse is not null;
         // Members must excuse themselves before a planned gathering opens. Nobody could reply in advance to one called
         // on the spot.
-        if (
-            room.Info.WasPlanned()
-            && !room.Info.IsAhead(room.Terms, work.At)
-            && !room.IsOfficer(excuse.Actor)
-            && !erasesReason
-        )
+        if (room.Info.WasPlanned() && !room.Info.IsAhead(room.Terms, work.At) && !isOfficer && !erasesReason)
         {
             return Refuse(GatheringRefusals.ExcuseLate);
         }
@@ -68,7 +65,11 @@ public sealed class Excusing(Room room)
         string action = AttendanceActions.WithdrawExcuse
     )
     {
-        if (withdraw.Member != withdraw.Actor.Member && !room.IsOfficer(withdraw.Actor))
+        if (
+            withdraw.Member != withdraw.Actor.Member
+            && !room.IsOfficer(withdraw.Actor)
+            && !room.Units.LooksAfter(withdraw.Actor, withdraw.Member)
+        )
         {
             return room.RefuseNonOfficer(withdraw.Actor);
         }

@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The command that marks a member as physically in a meeting's hall (现场), or as having left it (离场). An officer
-/// can mark anyone on the roster; members can only mark themselves as having left.
+/// can mark anyone on the roster, and a branch's officer their own people; members can only mark themselves as having left.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("mark-on-site")]
 public sealed record MarkOnSite(Actor Actor, [property: Id(0)] string Member, [property: Id(1)] bool On)

@@ -162,7 +162,9 @@ public sealed class RollCall(Room room)
 
     public RoomAnswer DecideOnSite(MarkOnSite mark, UnitOfWork work)
     {
-        var isOfficer = RosterScope.AuthorizeRoster(room.Info, mark.Actor) is null;
+        var isOfficer =
+            RosterScope.AuthorizeRoster(room.Info, mark.Actor) is null
+            || room.Units.LooksAfter(mark.Actor, mark.Member);
         if (!isOfficer && (mark.Member != mark.Actor.Member || mark.On))
         {
             return room.RefuseNonOfficer(mark.Actor);

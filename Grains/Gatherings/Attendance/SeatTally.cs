@@ -9,14 +9,27 @@ namespace Grains.Gatherings;
 public sealed class SeatTally(RosterPlacement placement)
 {
     private readonly Dictionary<RosterUnit, SeatCounts> _byUnit = new() { [placement.Host] = SeatCounts.None };
+    private readonly Dictionary<RosterUnit, long> _revisions = [];
 
     public RosterPlacement Placement => placement;
 
     /// <summary>The host, and every organisation below it of which somebody is expected.</summary>
     public IReadOnlyDictionary<RosterUnit, SeatCounts> ByUnit => _byUnit;
 
-    /// <summary>Rises with every change of the counts.</summary>
+    /// <summary>Rises with every change of the counts, or of anybody's line.</summary>
     public long Version { get; private set; }
+
+    /// <summary>The <see cref="Version"/> at which somebody of this organisation last changed.</summary>
+    public long RevisionOf(RosterUnit unit) => _revisions.GetValueOrDefault(unit);
+
+    /// <summary>Notes a change that moves no count, such as a reminder.</summary>
+    internal void Revise(Attendee who)
+    {
+        if (who.Expected)
+        {
+            Change(who, 0, who.Presence, who.Inside);
+        }
+    }
 
     /// <summary>Counts an expected person as they are now.</summary>
     internal void Add(Attendee who) => Change(who, 1, null, wasInside: false);
@@ -35,6 +48,7 @@ public sealed class SeatTally(RosterPlacement placement)
         Version++;
         foreach (var unit in placement.UnitOf(who.Member).Upwards)
         {
+            _revisions[unit] = Version;
             var seats = _byUnit.GetValueOrDefault(unit, SeatCounts.None);
             _byUnit[unit] = new SeatCounts(
                 seats.Expected + expected,

@@ -1,5 +1,3 @@
-using Platform.Storage.Journal;
-
 namespace Grains.Gatherings;
 
 /// <summary>
@@ -40,33 +38,11 @@ public sealed record Decide(Actor Actor, [property: Id(0)] string ClientId, [pro
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideDecision(this, work);
 }
 
-/// <summary>Notifies the absent members again. It is allowed once a minute.</summary>
-[GenerateSerializer, Immutable, Alias("summon-again")]
-public sealed record SummonAgain(Actor Actor) : RoomCommand(Actor), IOfficerCommand
-{
-    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideSummonAgain(this, work);
-}
-
-/// <summary>Privately reminds one absent member, at most once a minute. It is audited.</summary>
-[GenerateSerializer, Immutable, Alias("remind")]
-public sealed record Remind(Actor Actor, [property: Id(0)] string Member) : RoomCommand(Actor), IOfficerCommand
-{
-    internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Leading.DecideRemind(this, work);
-}
-
 /// <summary>Ends the meeting.</summary>
 [GenerateSerializer, Immutable, Alias("close")]
 public sealed record Close(Actor Actor) : RoomCommand(Actor), IOfficerCommand
 {
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Lifecycle.DecideClose(this, work);
-}
-
-/// <summary>Stores when a member was reminded individually.</summary>
-[method: ExplicitConstructor]
-public sealed record Reminder(string Member, DateTimeOffset At) : IRoomWrite
-{
-    RowWrite IRoomWrite.Row(string gathering) =>
-        Sql.May($"update roster_line set reminded_at = {At} where gathering = {gathering} and member = {Member}");
 }
 
 /// <summary>Action names for the audit trail. They are stored: never rename one.</summary>

@@ -158,7 +158,10 @@ internal sealed class RoomReader(IGatheringStore store, IServiceProvider service
 
         foreach (var (member, at) in await store.Reminders(room.Id, cancellation))
         {
-            room.Attendance.Remind(member, at);
+            if (room.Attendance.Find(member) is { } who)
+            {
+                room.Attendance.Remind(who, at);
+            }
         }
 
         room.Earnings.LoadEarned(await store.GetRewardedSeqs(room.Id, cancellation));

@@ -4,19 +4,16 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// The write that notifies members to come to a meeting. One statement adds an urgent inbox notification for everybody
-/// on the roster (participant list) who has neither come nor been excused. Anyone who was reminded individually within
-/// the last minute is skipped.
+/// on the roster (participant list) who has neither come nor been excused.
 /// </summary>
-/// <param name="Only">The one member to remind, or null for all.</param>
-internal sealed record Call(DateTimeOffset At, string? Only = null) : IRoomWrite
+/// <param name="Only">The members to remind, or null for the summons at the opening.</param>
+internal sealed record Call(DateTimeOffset At, string[]? Only = null) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering)
     {
         // Add 1 ms so that a reminder sent in the same millisecond as the summons gets its own notification.
         var eventId = $"{gathering}/{At.ToUnixTimeMilliseconds() + (Only is null ? 0 : 1)}";
-        Sql whom = Only is null
-            ? (Sql)$"(l.reminded_at is null or l.reminded_at <= {At - RoomLimits.SummonAgainEvery})"
-            : (Sql)$"l.member = {Only}";
+        Sql whom = Only is null ? (Sql)$"1 = 1" : (Sql)$"l.member in {Only}";
         Sql members = $"""
             select l.member from roster_line l where l.gathering = {gathering} and {whom}
                 and not exists (select 1 from attendance_mark a where a.gathering = l.gathering and a.member = l.member)

@@ -69,7 +69,7 @@ internal sealed class DiscussionReader(
         var readsUnits = UnitRoutes.Validate(entrance) is null && !entrance.Gathering.Terms.Voided;
         return new DiscussionView(
             (await access.Briefs([entrance], cancellation))[0],
-            readsUnits ? [.. await turnouts.GetAll(entrance.Id, cancellation)] : [],
+            readsUnits ? await turnouts.GetAll(entrance.Gathering, cancellation) : [],
             await discussions.Find(info, entrance.Officer, record?.Discussion),
             await minutes.Quotes(entrance.Id, record),
             await replies.Promises(entrance.Id, entrance.Officer),

@@ -2,57 +2,67 @@ using Grains.Gatherings;
 
 namespace Modules.Meetings;
 
-/// <summary>Who is here now, branch by branch.</summary>
+/// <summary>A gathering branch by branch. The live counts come from the hub method <c>WatchUnits</c>.</summary>
 [Tags("Participation")]
 [OpenToUnconfirmed]
 internal sealed class UnitRoutes : IRoutes
 {
-    /// <summary>Reminders that wait in the room's queue at once, so that messages get through between them.</summary>
-    private const int AtOnce = 100;
-
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/gatherings/{id}/units", Read);
+        api.MapLazyGet("/gatherings/{id}/units/people", People).Shows(Shown.Attendance, RosterActions.Look, "all");
         api.MapLazyPost("/gatherings/{id}/units/remind", Remind);
     }
+
+    /// <summary>Where members of a virtual branch are registered is not for its leader to know.</summary>
+    internal static Refusal? Validate(Entrance? entrance) =>
+        HasUnits(entrance)
+            ? RosterScope.AuthorizeRoster(entrance!.Gathering.Info, entrance.Actor)
+            : CommonRefusals.NotFound;
+
+    private static bool HasUnits(Entrance? entrance) =>
+        entrance is not null && !OutsideTree.IsOutside(entrance.Gathering.Info.NodePath);
 
     private static async Task<Answer<UnitTurnout[]>> Read(
         Entrance? entrance,
         UnitTurnouts units,
         CancellationToken cancellation
-    ) => Validate(entrance) is { } refusal ? refusal : (await units.GetAll(entrance!.Id, cancellation)).ToArray();
+    ) => Validate(entrance) is { } refusal ? refusal : await units.GetAll(entrance!.Gathering, cancellation);
 
-    private static async Task<Answer> Remind(
-        RemindUnit request,
+    private static async Task<Answer<UnitPeopleView>> People(
         Entrance? entrance,
-        UnitTurnouts units,
-        ILiveRooms rooms,
-        CancellationToken cancellation
+        UnitPeopleReader people,
+        Showing showing,
+        string? node,
+        bool withBelow = false,
+        CancellationToken cancellation = default
     )
     {
-        if ((Validate(entrance) ?? (Shape.Id(request.Node) ? null : CommonRefusals.Invalid)) is { } refusal)
+        if (!HasUnits(entrance) || !Shape.Id(node))
+        {
+            return HasUnits(entrance) ? CommonRefusals.Invalid : CommonRefusals.NotFound;
+        }
+
+        var (refusal, view, reader) = await people.Read(entrance!, node, withBelow, cancellation);
+        if (refusal is not null)
         {
             return refusal;
         }
 
-        var answers = new List<RoomAnswer>();
-        foreach (var some in (await units.Absent(entrance!.Id, request.Node!, cancellation)).Chunk(AtOnce))
-        {
-            answers.AddRange(
-                await Task.WhenAll(some.Select(member => rooms.Submit(entrance.Id, new Remind(entrance.Actor, member))))
-            );
-        }
-
-        // Somebody who was reminded a moment ago does not keep the others from being called.
-        return Answers.Done(answers.Exists(static it => it.Refusal is null) ? null : answers.FirstOrDefault()?.Refusal);
+        showing.ReadAs(reader);
+        return showing.WithAccessLog(view, entrance!.Id, node);
     }
 
-    /// <summary>Where members of a virtual branch are registered is not for its leader to know.</summary>
-    internal static Refusal? Validate(Entrance? entrance) =>
-        entrance is not { Gathering.Info: var info } || OutsideTree.IsOutside(info.NodePath)
-            ? CommonRefusals.NotFound
-            : RosterScope.AuthorizeRoster(info, entrance.Actor);
+    private static async Task<Answer> Remind(RemindUnitRequest request, Entrance? entrance, ILiveRooms rooms) =>
+        Answers.Done(
+            !HasUnits(entrance) ? CommonRefusals.NotFound
+            : !Shape.Id(request.Node) ? CommonRefusals.Invalid
+            : (
+                await rooms.Submit(entrance!.Id, new RemindUnit(entrance.Actor, request.Node, request.WithBelow))
+            ).Refusal
+        );
 }
 
-/// <summary>Calls the absent of one branch once more.</summary>
-internal sealed record RemindUnit(string? Node);
+/// <summary>Calls the absent of one organisation once more.</summary>
+/// <param name="WithBelow">Also those of the branches below it.</param>
+internal sealed record RemindUnitRequest(string? Node, bool WithBelow = false);

@@ -17,7 +17,7 @@ internal sealed class EnteredExcuses(
     PlanService plans
 ) : IFeature
 {
-    /// <param name="actor">An officer of the meeting.</param>
+    /// <param name="actor">An officer of the meeting, or one of the member's own.</param>
     public async Task<Refusal?> Withdraw(Actor actor, GatheringInfo info, WithdrawEnteredExcuse request)
     {
         var (id, member) = (info.Id, request.Member ?? "");

@@ -62,9 +62,10 @@ internal sealed class PlanRoutes : IRoutes
         );
         api.MapLazyPost(
             "/gatherings/{id}/excuse/withdraw",
-            (WithdrawEnteredExcuse request, Entrance? entrance, EnteredExcuses excuses) =>
+            (WithdrawEnteredExcuse request, Entrance? entrance, EnteredExcuses excuses, IGrainFactory grains) =>
                 entrance.Run(async it =>
                     it.Officer
+                    || await grains.GetGrain<IGatheringGrain>(it.Id).LooksAfter(it.Actor, request.Member ?? "")
                         ? await excuses.Withdraw(it.Actor, it.Gathering.Info, request)
                         : RightRefusals.OfficerOnly
                 )

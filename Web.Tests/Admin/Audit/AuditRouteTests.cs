@@ -19,6 +19,7 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
     private static readonly Dictionary<string, string> Looks = new()
     {
         ["/api/gatherings/{id}/roster"] = "roster.look",
+        ["/api/gatherings/{id}/units/people"] = "roster.look",
         ["/api/gatherings/{id}/attendance.csv"] = "attendance.export",
         ["/api/gatherings/{id}/attendance.xlsx"] = "attendance.export",
         ["/api/gatherings/{id}/polls/{poll}/ballots"] = "poll.look",

@@ -36,7 +36,8 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
             .Where(name => verbs.Any(verb => name.StartsWith(verb, StringComparison.Ordinal)));
 
         // The only right that WatchPages takes is a session, which has a test of its own here.
-        Assert.Equal(Subscribing.Append<string>("WatchPages").Order(), methods.Order());
+        // WatchUnits carries no words, and OwnUnitTests withdraws its right.
+        Assert.Equal(Subscribing.Append<string>("WatchPages").Append("WatchUnits").Order(), methods.Order());
     }
 
     [Theory, MemberData(nameof(Subscribing))]

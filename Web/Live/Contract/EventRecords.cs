@@ -47,6 +47,12 @@ public sealed record ResyncEvent(string G, string E, LiveSnapshot Snapshot);
 /// <summary>The lines that have changed in the roster of gathering <c>g</c>, for officers who watch it.</summary>
 public sealed record RosterEvent(string G, RosterLineView[] Lines, Counts Counts);
 
+/// <summary>The seats of gathering <c>g</c> by organisation, for officers who watch them.</summary>
+/// <param name="Whole">These are all that the officer may see, in the order of the tree. Otherwise they are those that changed.</param>
+/// <param name="Own">The organisations whose people the officer looks after by a post there.</param>
+/// <param name="Arriving">The crowd is still arriving, so no reminder should be offered.</param>
+public sealed record UnitsEvent(string G, bool Whole, UnitSeats[] Units, string[] Own, bool Arriving);
+
 /// <summary>A gathering of the member was planned, opened, closed or signed, or its absent members were called again.</summary>
 public sealed record NewsEvent(
     [property: AllowedValues("planned", "opened", "again", "closed", "signed")] string Kind,

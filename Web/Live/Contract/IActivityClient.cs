@@ -16,6 +16,7 @@ public interface IActivityClient
     Task Frame(FrameEvent frame);
     Task Resync(ResyncEvent resync);
     Task Roster(RosterEvent roster);
+    Task Units(UnitsEvent units);
 
     /// <summary>The number of a branch's members who are online has changed.</summary>
     Task Branch(BranchLive branch);

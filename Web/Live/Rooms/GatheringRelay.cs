@@ -52,6 +52,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         Room = new RelayRoom(gathering, services.Time, new DisplayCap(services.Options));
         Fan = new RelayFan(gathering, Room, services.Time, services.Meter, services.Pace);
         Review = new SeatReview(this, batcher, services.Grains);
+        Units = new UnitWatches(Room, services.Grains);
         RoundBatcher = batcher.CreateThrottled(MaxRoundPause);
         _listener = services.Grains.Observe<IRelayObserver>(this);
         _timer = services.Time.CreateTimer(
@@ -64,6 +65,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
     public RelayRoom Room { get; }
     public RelayFan Fan { get; }
+    public UnitWatches Units { get; }
 
     /// <summary>Checks again who may stay in the room, for example the former minute-taker (recorder).</summary>
     public SeatReview Review { get; }
@@ -114,6 +116,11 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         }
 
         Fan.Voice.Take(frame); // The frame lists the open microphones.
+        if (frame.Units is { } units)
+        {
+            Units.Take(units);
+        }
+
         switch (Room.Take(frame))
         {
             case FrameOutcome.Gap:
@@ -187,6 +194,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
             LastUsedAt = now;
         }
 
+        Units.SendDue(now);
         return Fan.SendDue();
     }
 
@@ -291,7 +299,10 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
         {
             try
             {
-                await Subscribe();
+                if (await Subscribe() && Units.IsWatched)
+                {
+                    await Units.Renew().WaitAsync(CommandBatcher.ShortTimeout);
+                }
             }
             catch (Exception fault)
             {

@@ -210,6 +210,27 @@ public sealed class RoomService(
         return new Done();
     }
 
+    /// <summary>Starts or stops the <c>units</c> events, which show an officer the seats of each branch, or of their own.</summary>
+    public async Task<IHubAnswer> WatchUnits(LiveConnection caller, string? gathering, bool on)
+    {
+        if (relays.FindSeat(caller, gathering) is not var (seat, relay))
+        {
+            return new Done(GatheringRefusals.NotInside);
+        }
+
+        if (!on)
+        {
+            relay.Units.Unwatch(seat);
+            return new Done();
+        }
+
+        return new Done(
+            RoomId.IsMeeting(seat.Gathering)
+                ? await relay.Units.Watch(seat, await actors.Get(caller), time.Milliseconds())
+                : CommonRefusals.NotFound
+        );
+    }
+
     /// <summary>Returns the id of the caller's discussion group, a room of its own that the client joins beside the meeting.</summary>
     public async Task<IHubAnswer> FindGroup(LiveConnection caller, string? gathering)
     {

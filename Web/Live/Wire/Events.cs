@@ -60,6 +60,8 @@ public static class Events
             writer.WriteEndObject();
         });
 
+    public static ReadyMessage Units(UnitsEvent units) => Serialize(nameof(IActivityClient.Units), units);
+
     public static ReadyMessage Branch(BranchLive live) => Serialize(nameof(IActivityClient.Branch), live);
 
     public static ReadyMessage Participation(ParticipationLive live) =>

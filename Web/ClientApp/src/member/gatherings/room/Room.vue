@@ -47,6 +47,11 @@ const CurrentItem = defineAsyncComponent(() =>
 const AgendaPane = defineAsyncComponent(() =>
   withWords(['agenda'], import('@/member/gatherings/agenda/AgendaPane.vue')),
 )
+const OwnUnits = defineAsyncComponent(() =>
+  import('@/officer/gatherings/units/own').then((it) => it.ownUnits()),
+)
+/** The posts whose holders look after their own people. */
+const LOOK_AFTER = ['secretary', 'deputy', 'organisation', 'publicity', 'groupLeader']
 /** The topic of every gathering that is opened from a study item. Other rooms need not ask for one. */
 const STUDY_TOPIC = '一起学'
 
@@ -65,6 +70,13 @@ const hasMaterial = computed(() => proceedings.value.agenda.some((it) => it.stud
 const unsent = computed(() => room.outgoing.value.filter((it) => !it.seq))
 const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
 const session = useSession()
+/** Whether a level above may be holding this meeting. The hub decides that, and everybody else is spared the download. */
+const mayHaveUnit = computed(
+  () =>
+    !!brief.value?.subtree &&
+    brief.value.node.startsWith('b-') &&
+    session.offices.some((it) => LOOK_AFTER.includes(it.role) && it.node !== brief.value?.node),
+)
 const group = computed(() => room.visitedGroup.value ?? room.ownGroup.value)
 const round = computed(() =>
   proceedings.value.round?.stage === 'empty' ? undefined : proceedings.value.round,
@@ -137,6 +149,7 @@ const isTurnShown = computed(
           :round="round"
           :ballot="ballot"
         />
+        <OwnUnits v-if="isOpen && mayHaveUnit" class="top" :room="room" />
         <CurrentItem
           v-if="(proceedings.agenda.length && !isAgendaAside) || proceedings.observers.length"
           class="top"

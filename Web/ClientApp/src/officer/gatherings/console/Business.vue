@@ -6,6 +6,7 @@ import VotePanel from '@/officer/gatherings/votes/VotePanel.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import Agenda from './Agenda.vue'
+import Branches from './Branches.vue'
 import Decide from './Decide.vue'
 import Polls from './Polls.vue'
 import Questions from './Questions.vue'
@@ -15,10 +16,11 @@ import type { ConsoleView } from './useConsole'
 import VoiceSettings from './VoiceSettings.vue'
 
 /** What is going on in a gathering: all of it one below the other, or one part at a time. */
-const props = defineProps<{ view: ConsoleView; live: boolean; isTabbed: boolean }>()
+const props = defineProps<{ view: ConsoleView; live: boolean; isTabbed: boolean; withBranches: boolean }>()
+const emit = defineEmits<{ branches: [areShown: boolean] }>()
 const MeetingElection = defineAsyncComponent(() => import('@/officer/elections/MeetingElection.vue'))
 const LifeEvaluation = defineAsyncComponent(() => import('@/member/elections/evaluations/LifeEvaluation.vue'))
-type Part = 'round' | 'questions' | 'hands' | 'polls' | 'agenda' | 'stage'
+type Part = 'round' | 'units' | 'questions' | 'hands' | 'polls' | 'agenda' | 'stage'
 const { t } = useFormat()
 const session = useSession()
 const { id, brief, room, proceedings, chairs, roster } = props.view
@@ -31,6 +33,7 @@ const hasRounds = type !== 'organisationalLife' && type !== 'democraticLife'
 /** Each with the number of things that wait there. */
 const parts = computed(() => ({
   ...(hasRounds && { round: 0 }),
+  ...(props.withBranches && { units: 0 }),
   questions: room.questions.value.filter((it) => !it.answered && !it.hidden && !it.mergedInto).length,
   hands: room.queue.value.length,
   polls: 0,
@@ -46,6 +49,11 @@ const shown = computed(() => chosen.value ?? usual.value)
 watch(
   () => proceedings.value.round?.number,
   () => (chosen.value = undefined),
+)
+watch(
+  () => props.isTabbed && props.withBranches && shown.value === 'units',
+  (areShown) => emit('branches', areShown),
+  { immediate: true },
 )
 /** Until there is a round, the questions stand below the button that opens one. */
 const isShown = (it: Part) =>
@@ -100,6 +108,7 @@ const part = (it: Part) => ['part', { folded: props.isTabbed && !isShown(it) }]
     <div v-if="!isPollFirst" :class="part('polls')"><Polls :room="room" :live="live" :over="false" /></div>
     <div v-if="live" :class="part('agenda')"><Decide :room="room" /></div>
     <div v-if="live" :class="part('questions')"><Questions :room="room" :live="live" /></div>
+    <div v-if="withBranches" :class="part('units')"><Branches :view="view" /></div>
   </div>
 </template>
 

@@ -15,6 +15,7 @@ import { useCall } from '@/member/gatherings/room/useCall'
 import { GroupRoom, UnsentInGroups } from '@/member/gatherings/stage/lazy'
 import GroupsControls from '@/officer/gatherings/groups/GroupsControls.vue'
 import GroupsDesk from '@/officer/gatherings/groups/GroupsDesk.vue'
+import Branches from './Branches.vue'
 import Business from './Business.vue'
 import Roll from './Roll.vue'
 import Talk from './Talk.vue'
@@ -24,16 +25,19 @@ import { useConsole } from './useConsole'
 /** Who leads a gathering has three things side by side: who is here, what is going on, what is said. */
 const props = defineProps<{ id: string }>()
 const Report = defineAsyncComponent(() => import('./Report.vue'))
-const TABS = ['roster', 'order', 'stream'] as const
+const TABS = ['roster', 'units', 'order', 'stream'] as const
 const SHUT_OUT = ['right.officer-only', 'request.not-found', 'account.reset']
 const { t } = useFormat()
 const view = useConsole(props.id)
-const { brief, counts, refusal, room, state, load } = view
+const { brief, counts, refusal, room, state, hasBranches, load } = view
 useCall(room, `/console/${props.id}`)
 const wide = useWide(1200)
 const live = computed(() => state.value === 'open')
 const over = computed(() => state.value === 'closed' || state.value === 'signed')
 const tab = ref<(typeof TABS)[number]>(useRoute().query.tab === 'order' ? 'order' : 'roster')
+const tabs = computed(() => TABS.filter((it) => it !== 'units' || hasBranches.value))
+/** On a desk the tiles take the conversation's width too, so that sixty fit. */
+const showsBranches = ref(false)
 const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
 const session = useSession()
 const isShutOut = computed(
@@ -114,7 +118,7 @@ watch(
       <template v-else>
         <div v-if="!wide" class="tabs" role="tablist">
           <button
-            v-for="it in TABS"
+            v-for="it in tabs"
             :key="it"
             type="button"
             role="tab"
@@ -122,13 +126,26 @@ watch(
             :data-testid="`console-tab-${it}`"
             @click="tab = it"
           >
-            {{ t(`console.${it}`) }}
+            {{ t(it === 'units' ? 'units.title' : `console.${it}`) }}
           </button>
         </div>
-        <div :class="wide ? ['panes', { console: !isTabbed && !isBusy, busy: isBusy }] : 'alone'">
+        <div
+          :class="
+            wide
+              ? ['panes', { console: !isTabbed && !isBusy, busy: isBusy, branches: showsBranches }]
+              : 'alone'
+          "
+        >
           <div v-if="shows('roster')" class="pane white"><Roll :view="view" :live="live" /></div>
+          <div v-if="!wide && tab === 'units'" class="pane"><Branches :view="view" /></div>
           <div v-if="shows('order')" class="pane">
-            <Business :view="view" :live="live" :is-tabbed="isTabbed" />
+            <Business
+              :view="view"
+              :live="live"
+              :is-tabbed="isTabbed"
+              :with-branches="wide && hasBranches"
+              @branches="showsBranches = $event"
+            />
           </div>
           <Talk v-if="shows('stream')" class="talk white" :room="room" />
         </div>
@@ -204,5 +221,11 @@ watch(
   padding: 0;
   overflow: hidden;
   border-left: 1px solid var(--line);
+}
+.panes.branches {
+  grid-template-columns: clamp(300px, 18.75vw, 360px) minmax(0, 1fr);
+}
+.panes.branches > .talk {
+  display: none;
 }
 </style>

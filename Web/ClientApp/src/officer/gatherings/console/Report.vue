@@ -14,7 +14,7 @@ import Proof from './Proof.vue'
 import Questions from './Questions.vue'
 import Roster from './Roster.vue'
 import Split from './Split.vue'
-import Units from './Units.vue'
+import Turnout from '@/officer/gatherings/units/Turnout.vue'
 import type { ConsoleView } from './useConsole'
 
 /** What follows the gathering: the minutes to sign, and how it went in figures. */
@@ -58,7 +58,7 @@ const session = useSession()
         </div>
         <Roster :roster="roster" :room="room" :live="false" />
       </section>
-      <Units v-if="counts && counts.expected > MAX_SEATS" :id="id" class="card" :counts="counts" is-over />
+      <Turnout v-if="counts && counts.expected > MAX_SEATS" :id="id" />
       <Split v-if="timeline" :rows="timeline.byCategory" />
       <Flags :room="room" />
       <Polls :room="room" :live="false" over />

@@ -15,7 +15,6 @@ import Figures from './Figures.vue'
 import NamedSeats, { type Seated } from './NamedSeats.vue'
 import Reach from './Reach.vue'
 import Roster from './Roster.vue'
-import Units from './Units.vue'
 import type { ConsoleView } from './useConsole'
 import { useReach } from './useReach'
 import { isReminded } from './useRoster'
@@ -25,6 +24,7 @@ const props = defineProps<{ view: ConsoleView; live: boolean }>()
 const { t, count } = useFormat()
 const now = useNow()
 const { brief, room, roster, counts, timeline } = props.view
+const { isArriving, offersReminder } = props.view.units
 
 const stateOf = (it: RosterLine): Seated['state'] =>
   it.inside ? 'here' : (({ absent: 'empty', excused: 'excused' } as const)[it.presence as string] ?? 'left')
@@ -77,8 +77,11 @@ const remindAll = () => act(() => room.run('SummonAgain'))
       <p v-if="roster.dropped.size" class="small dropped" data-testid="console-dropped">
         {{ t('console.dropped', { n: count(roster.dropped.size), names: droppedNames }) }}
       </p>
+      <p v-if="rest && isArriving" class="small quiet" role="status" data-testid="console-arriving">
+        {{ t('units.arriving') }}
+      </p>
       <button
-        v-if="rest"
+        v-if="rest && offersReminder"
         type="button"
         class="button primary wide"
         :aria-busy="busy"
@@ -94,9 +97,15 @@ const remindAll = () => act(() => room.run('SummonAgain'))
         :figures="reach.figures.value"
       />
       <RefusalNote :refusal="refusal" />
-      <Units v-if="counts.expected > MAX_SEATS" :id="room.id" :counts="counts" @reminded="reach.read" />
     </template>
-    <Roster :roster="roster" :room="room" :live="live" :reach="reach" @remind="remind" />
+    <Roster
+      :roster="roster"
+      :room="room"
+      :live="live"
+      :reach="reach"
+      :offers-reminder="offersReminder"
+      @remind="remind"
+    />
     <p v-if="live && !brief?.trial">
       <a class="link small" :href="exportPath(room.id, 'xlsx')" download data-testid="console-export">{{
         t('console.exportNow')

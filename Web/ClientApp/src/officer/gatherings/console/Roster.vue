@@ -24,6 +24,7 @@ const props = defineProps<{
   room: RoomView
   live: boolean
   reach?: ReachView
+  offersReminder?: boolean
 }>()
 defineEmits<{ remind: [member: string] }>()
 const FILTERS: RosterFilter[] = ['absent', 'notJoined', 'present', 'excused', 'all']
@@ -141,7 +142,7 @@ function about(it: RosterLine): string {
         </button>
         <template v-if="missing(line)">
           <button
-            v-if="!reminded.includes(line.member)"
+            v-if="offersReminder && !reminded.includes(line.member)"
             type="button"
             class="button soft slim"
             :aria-label="t('console.remindOne', { name: nameOf(line) })"

@@ -32,6 +32,7 @@ export default [
         'plans',
         'rounds',
         'views',
+        'units',
       ],
     },
   },

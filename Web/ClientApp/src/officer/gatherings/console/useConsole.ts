@@ -3,10 +3,12 @@ import { readGathering, readTimeline } from '@/shared/api/gatherings'
 import { get } from '@/shared/api/http'
 import { isLasting } from '@/shared/api/refusal'
 import type { Brief, Counts } from '@/shared/api/wire'
+import { MAX_SEATS } from '@/shared/components/seats'
 import { useEvent } from '@/shared/live/useEvent'
 import { useRoom } from '@/member/gatherings/room/useRoom'
 import { useWatchedByShell } from '@/shared/reading/readings'
 import { useReader } from '@/shared/reading/useReader'
+import { useUnits } from '@/officer/gatherings/units/useUnits'
 import { useRoster } from './useRoster'
 
 const CHARTS_MS = 20_000
@@ -68,6 +70,12 @@ export function useConsole(id: string) {
     const known = brief.value?.state
     return known === 'signed' ? known : (room.brief.value?.state ?? known)
   })
+  const units = useUnits(
+    id,
+    room.seat,
+    () => state.value === 'open' && (counts.value?.expected ?? 0) > MAX_SEATS,
+  )
+  const hasBranches = computed(() => state.value === 'open' && units.all.value.length > 1)
   const proceedings = computed(() => (!room.brief.value && planned.value) || room.proceedings.value)
   /** Whether I lead the meeting now. Only kinds that vote have a single chair. */
   const chairs = computed(
@@ -94,6 +102,8 @@ export function useConsole(id: string) {
     refusal,
     room,
     roster,
+    units,
+    hasBranches,
     state,
     closesAt,
     load,

@@ -1,15 +1,9 @@
 import type zh from './words.zh'
 
 const words: typeof zh = {
-  units: {
-    title: 'By branch',
-    line: '{inside}/{expected} seated, {excused} excused',
-    came: '{inside} of {expected} came, {excused} excused',
-    remind: 'Remind {n}',
-    reminded: 'Reminded',
-  },
   parts: {
     round: 'Have your say',
+    units: 'Branches',
     questions: 'Questions',
     hands: 'Hands',
     polls: 'Polls',

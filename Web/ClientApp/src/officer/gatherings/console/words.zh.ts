@@ -1,13 +1,7 @@
 export default {
-  units: {
-    title: '各支部',
-    line: '在座 {inside}/{expected}，请假 {excused}',
-    came: '实到 {inside}/{expected}，请假 {excused}',
-    remind: '提醒 {n} 人',
-    reminded: '已提醒',
-  },
   parts: {
     round: '大家说',
+    units: '各支部',
     questions: '大家在问',
     hands: '举手',
     polls: '征求意见',
