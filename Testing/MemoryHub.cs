@@ -207,8 +207,8 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             case PollDraft poll:
                 stored.Prepared.Remove(poll.Poll);
                 break;
-            case Reminders reminders:
-                stored.Reminders.AddRange(reminders.Members.Select(member => new Reminder(member, reminders.At)));
+            case Reminder reminder:
+                stored.Reminders.Add(reminder);
                 break;
             case OnSiteMark mark:
                 var place = stored.Roster!.FindIndex(line => line.Member == mark.Member);

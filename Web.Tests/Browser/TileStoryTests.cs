@@ -1,3 +1,4 @@
+using Grains.Gatherings;
 using Platform.Core;
 using Web.Tests.Gatherings;
 using Web.Tests.Support;
@@ -17,7 +18,7 @@ public sealed class TileStoryTests(SmallHub hub) : IClassFixture<SmallHub>
         var (own, late, ill) = (
             session.AddPerson(branch, Role.Secretary),
             session.AddPerson(branch),
-            session.AddPerson(branch)
+            session.AddPerson(branch, isActivated: false)
         );
         List<Person> crowd = [];
         foreach (var other in Enumerable.Range(1, 58).Select(n => session.AddUnit($"华北配送中心第{n}党支部")))
@@ -39,20 +40,18 @@ public sealed class TileStoryTests(SmallHub hub) : IClassFixture<SmallHub>
             english: false,
             clock: hub.Clock
         );
-        var heldTime = hub.Clock.Hold();
         await session.OpenAsync();
-        foreach (var person in crowd.Where(static (_, n) => n % 4 > 0))
-        {
-            await hub.SubmitAsync(session.Id, new Grains.Gatherings.Enter(await hub.ActorAsync(person), "phone"));
-        }
-
         await chair.ReturnAsync((session.Chair.Number, Person.Password));
-        await phone.ReturnAsync((own.Number, Person.Password));
         await chair.Page.GotoAsync($"/console/{session.Id}");
         await chair.At("console-arriving").WaitForAsync();
         await Expect(chair.At("console-again").Or(chair.At("roster-remind"))).ToHaveCountAsync(0);
-        heldTime.Dispose();
-        hub.Clock.Advance(TimeSpan.FromMinutes(1));
+        foreach (var person in crowd.Where(static (_, n) => n % 4 > 0))
+        {
+            await hub.SubmitAsync(session.Id, new Enter(await hub.ActorAsync(person), "phone"));
+        }
+
+        hub.Clock.Elapse(ArrivingCrowd.Span * 3);
+        await phone.ReturnAsync((own.Number, Person.Password));
 
         await chair.At("console-part-units").ClickAsync();
         await chair.At("units-remind").WaitForAsync();
@@ -68,12 +67,8 @@ public sealed class TileStoryTests(SmallHub hub) : IClassFixture<SmallHub>
             phone.Page.Locator($"li[data-member='{late.Id}']"),
             phone.Page.Locator($"li[data-member='{ill.Id}']")
         );
-        await lateRow.WaitForAsync();
-        await Expect(lateRow).ToContainTextAsync("未激活");
-        await phone.At("unit-close").ClickAsync();
-        (await hub.SignInAsync(late)).Dispose();
-        await phone.At("own-unit").ClickAsync();
-        await lateRow.GetByTestId("unit-remind").WaitForAsync();
+        await Expect(illRow).ToContainTextAsync("未激活");
+        await Expect(lateRow).ToContainTextAsync("还没提醒");
         await phone.ShootAsync("tiles-names");
         await lateRow.GetByTestId("unit-remind").ClickAsync();
         await Expect(lateRow).ToContainTextAsync("已提醒");

@@ -6,14 +6,14 @@ namespace Grains.Gatherings;
 /// The write that notifies members to come to a meeting. One statement adds an urgent inbox notification for everybody
 /// on the roster (participant list) who has neither come nor been excused.
 /// </summary>
-/// <param name="Only">The members to remind, or null for the summons at the opening.</param>
-internal sealed record Call(DateTimeOffset At, string[]? Only = null) : IRoomWrite
+/// <param name="IsReminder">It calls only those whose <see cref="Reminder"/> of this moment was written before it.</param>
+internal sealed record Call(DateTimeOffset At, bool IsReminder = false) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering)
     {
         // Add 1 ms so that a reminder sent in the same millisecond as the summons gets its own notification.
-        var eventId = $"{gathering}/{At.ToUnixTimeMilliseconds() + (Only is null ? 0 : 1)}";
-        Sql whom = Only is null ? (Sql)$"1 = 1" : (Sql)$"l.member in {Only}";
+        var eventId = $"{gathering}/{At.ToUnixTimeMilliseconds() + (IsReminder ? 1 : 0)}";
+        Sql whom = IsReminder ? (Sql)$"l.reminded_at = {At}" : (Sql)$"1 = 1";
         Sql members = $"""
             select l.member from roster_line l where l.gathering = {gathering} and {whom}
                 and not exists (select 1 from attendance_mark a where a.gathering = l.gathering and a.member = l.member)

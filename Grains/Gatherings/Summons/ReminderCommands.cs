@@ -24,13 +24,10 @@ public sealed record RemindUnit(Actor Actor, [property: Id(0)] string Node, [pro
     internal override RoomAnswer DecideIn(Room room, UnitOfWork work) => room.Reminding.DecideRemindUnit(this, work);
 }
 
-/// <summary>When a member was last reminded.</summary>
+/// <summary>Stores when a member was last reminded.</summary>
 [method: ExplicitConstructor]
-public sealed record Reminder(string Member, DateTimeOffset At);
-
-/// <summary>Stores that these members were reminded.</summary>
-public sealed record Reminders(string[] Members, DateTimeOffset At) : IRoomWrite
+public sealed record Reminder(string Member, DateTimeOffset At) : IRoomWrite
 {
     RowWrite IRoomWrite.Row(string gathering) =>
-        Sql.May($"update roster_line set reminded_at = {At} where gathering = {gathering} and member in {Members}");
+        Sql.May($"update roster_line set reminded_at = {At} where gathering = {gathering} and member = {Member}");
 }

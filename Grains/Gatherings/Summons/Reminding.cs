@@ -81,10 +81,14 @@ public sealed class Reminding(Room room)
                 : GatheringRefusals.RemindedByColleague;
         }
 
-        due.ForEach(who => room.Attendance.Remind(who, work.At, officer.Member));
+        foreach (var who in due)
+        {
+            room.Attendance.Remind(who, work.At, officer.Member);
+            work.Add(new Reminder(who.Member, work.At));
+        }
+
         // Call writes the inbox notifications, and the news reaches the members' open pages.
-        work.Add(new Call(work.At, rung));
-        work.Add(new Reminders(rung, work.At));
+        work.Add(new Call(work.At, IsReminder: true));
         work.News.Add(("again", rung));
         return null;
     }

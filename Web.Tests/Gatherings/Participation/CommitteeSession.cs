@@ -39,10 +39,12 @@ internal sealed class CommitteeSession
         return id;
     }
 
-    public Person AddPerson(string node, Role? role = null)
+    public Person AddPerson(string node, Role? role = null, bool isActivated = true)
     {
         var serial = Interlocked.Increment(ref _serial);
-        _people.Add(new Person($"s{serial}", serial, node, Category.Full, Relation.Registered));
+        _people.Add(
+            new Person($"s{serial}", serial, node, Category.Full, Relation.Registered, MustChange: !isActivated)
+        );
         _offices.AddRange(role is { } post ? [new RosterOffice(_people[^1].Id, post, node)] : []);
         return _people[^1];
     }

@@ -157,6 +157,7 @@ public sealed class OwnUnitTests : IClassFixture<HubServer>
             )}, 0, '', '', {_hub.Clock.Now()}, 1)
             """
         );
+        await Database.Execute($"update member set staff_at = created_at + 1 where id = {_deputy.Id}");
 
         Assert.Equal((true, true, 5), await SeenAsync(_secretary, _branch));
         Assert.Equal((true, false, 2), await SeenAsync(_leader, _group));
@@ -185,17 +186,17 @@ public sealed class OwnUnitTests : IClassFixture<HubServer>
         var first = (await LineAsync(_deputy, _member)).GetProperty("remindedAt").GetInt64();
         Assert.Equal(GatheringRefusals.AgainTooSoon, await DoAsync(_deputy, actor => new Remind(actor, _member.Id)));
 
-        _hub.Clock.Advance(TimeSpan.FromMinutes(2));
+        _hub.Clock.Elapse(TimeSpan.FromMinutes(2));
         Assert.Null(await DoAsync(_deputy, actor => new RemindUnit(actor, _branch)));
         await Grain.Moved("/reloads/");
-        _hub.Clock.Advance(TimeSpan.FromMinutes(2));
+        _hub.Clock.Elapse(TimeSpan.FromMinutes(2));
         Assert.Equal(
             GatheringRefusals.RemindedByColleague,
             await DoAsync(_session.Chair, actor => new RemindUnit(actor, _branch))
         );
         Assert.Null(await DoAsync(_session.Chair, static actor => new SummonAgain(actor)));
         await Grain.Moved("/reloads/");
-        _hub.Clock.Advance(TimeSpan.FromMinutes(2));
+        _hub.Clock.Elapse(TimeSpan.FromMinutes(2));
         Assert.Equal(
             GatheringRefusals.RemindedByColleague,
             await DoAsync(_between, actor => new Remind(actor, _between.Id))
@@ -211,7 +212,7 @@ public sealed class OwnUnitTests : IClassFixture<HubServer>
         }
 
         Assert.Equal(first, (await LineAsync(_deputy, _member)).GetProperty("remindedAt").GetInt64());
-        _hub.Clock.Advance(RoomLimits.RemindAfterColleague);
+        _hub.Clock.Elapse(RoomLimits.RemindAfterColleague);
         Assert.Null(await DoAsync(_deputy, actor => new Remind(actor, _member.Id)));
     }
 

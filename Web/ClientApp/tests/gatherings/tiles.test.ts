@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { MAX_TILES, tilesOf } from '@/officer/gatherings/units/tiles'
+import { MAX_TILES, shortName, tilesOf } from '@/officer/gatherings/units/tiles'
 import type { UnitSeats } from '@/shared/api/schema'
 
 const unit = (
@@ -42,4 +42,12 @@ it('goes by level beyond that, and a level opens into its branches', () => {
     { node: 'general', expected: 590, isLevel: true },
   ])
   expect(tilesOf(committee(59), 'general')).toHaveLength(59)
+})
+
+it('shortens a name without losing its number', () => {
+  expect(['仓储党支部', '第2党支部', '华北配送中心仓储第12党支部'].map(shortName)).toEqual([
+    '仓储',
+    '第2支部',
+    '华北配…储第12支部',
+  ])
 })

@@ -225,6 +225,8 @@ watch(
 .panes.branches {
   grid-template-columns: clamp(300px, 18.75vw, 360px) minmax(0, 1fr);
 }
+/* The tiles have a reminder of their own. */
+.panes.branches :deep(.roll > .button),
 .panes.branches > .talk {
   display: none;
 }

@@ -36,7 +36,7 @@ const { t, count } = useFormat()
 <style scoped>
 .tiles {
   display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(6.25rem, 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(5.875rem, 1fr));
   gap: 8px;
 }
 .tile {

@@ -46,5 +46,12 @@ export function tilesOf(units: readonly UnitSeats[], top: string): Tile[] {
   return all.length <= MAX_TILES ? all : [...rest(unit), ...(below.get(top) ?? []).map(whole)]
 }
 
-/** A tile has room for few characters, so it drops what every branch's name ends in. */
-export const shortName = (name: string) => name.replace(/党?支部$/, '') || name
+const MAX_CHARACTERS = 10
+
+/** A tile has room for few characters. It drops what every branch's name ends in, and then the middle, since numbers stand last. */
+export function shortName(name: string): string {
+  const stem = name.replace(/党?支部$/, '')
+  const short = !stem || /第[\d一二三四五六七八九十]+$/.test(stem) ? `${stem}支部` : stem
+  const isLong = short.length > MAX_CHARACTERS && !/[a-z]{3}/i.test(short)
+  return isLong ? `${short.slice(0, 3)}…${short.slice(4 - MAX_CHARACTERS)}` : short
+}
