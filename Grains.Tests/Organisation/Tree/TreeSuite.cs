@@ -257,6 +257,25 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Organisations_are_listed_by_their_numbers_also_across_pages()
+    {
+        var area = await Found(_tree.Root.Id, "编号党委");
+        string[] names = ["第1党支部", "第2党支部", "第三党支部", "第10党支部", "第十一党支部"];
+        foreach (var name in Enumerable.Reverse(names))
+        {
+            await _tree.FoundAsync(area, name);
+        }
+
+        var first = await _tree.Tree.Children(area, false, null, null, 2);
+        var rest = await _tree.Tree.Children(area, false, first[^1].Name, first[^1].Id, null);
+        var nodes = new NodeQueries(hub.Database);
+
+        Assert.Equal(names, first.Concat(rest).Select(static it => it.Name));
+        Assert.Equal(names, (await nodes.Below(area)).Select(static it => it.Name));
+        Assert.Equal(["编号党委", .. names], (await nodes.WithBelow([area])).Select(static it => it.Name));
+    }
+
+    [Fact]
     public async Task A_node_stands_on_two_lines_and_neither_runs_in_a_circle()
     {
         var (area, sector) = (await Found(_tree.Root.Id, "区党委"), await Found(_tree.Root.Id, "行业党委"));

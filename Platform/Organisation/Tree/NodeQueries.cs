@@ -41,23 +41,24 @@ public sealed class NodeQueries(HubDatabase database) : IFeature
             cancellation
         );
 
-    /// <summary>The nodes directly below, by name, at most <see cref="Paging.Max"/>.</summary>
-    public Task<IReadOnlyList<NodeMembers>> Below(string id, CancellationToken cancellation = default) =>
-        Nodes($"n.parent = {id} and n.dissolved_at is null order by n.name, n.id", cancellation);
+    /// <summary>The nodes directly below, 第2 before 第10, at most <see cref="Paging.Max"/>.</summary>
+    public async Task<IReadOnlyList<NodeMembers>> Below(string id, CancellationToken cancellation = default) =>
+        await InOrder($"n.parent = {id}", Paging.Max, cancellation);
 
     /// <summary>
-    /// These nodes from the top down, and then those directly below them by name, at most <see cref="Paging.Max"/>.
+    /// These nodes from the top down, and then those directly below them, at most <see cref="Paging.Max"/>.
     /// </summary>
-    public async Task<IReadOnlyList<NodeMembers>> WithBelow(string[] ids, CancellationToken cancellation = default) =>
-        ids.Length == 0
-            ? []
-            : await Nodes(
-                $"""
-                n.dissolved_at is null and (n.id in {ids} or n.parent in {ids})
-                order by case when n.id in {ids} then 0 else 1 end, case when n.id in {ids} then n.path else n.name end, n.id
-                """,
-                cancellation
-            );
+    public async Task<IReadOnlyList<NodeMembers>> WithBelow(string[] ids, CancellationToken cancellation = default)
+    {
+        if (ids.Length == 0)
+        {
+            return [];
+        }
+
+        var own = await Nodes($"n.id in {ids} and n.dissolved_at is null order by n.path", cancellation);
+        var below = await InOrder($"n.parent in {ids} and not (n.id in {ids})", Paging.Max - own.Count, cancellation);
+        return [.. own, .. below];
+    }
 
     /// <summary>
     /// Who holds a running post on the node, the secretary first, at most <see cref="Paging.Default"/>.
@@ -99,6 +100,14 @@ public sealed class NodeQueries(HubDatabase database) : IFeature
                 """,
                 cancellation
             );
+
+    private async Task<NodeMembers[]> InOrder(Sql which, int count, CancellationToken cancellation)
+    {
+        var ids = await NodeOrder.Page(database, $"{which} and n.dissolved_at is null", count, null, cancellation);
+        return ids.Length == 0
+            ? []
+            : [.. (await Nodes($"n.id in {ids}", cancellation)).OrderBy(node => Array.IndexOf(ids, node.Id))];
+    }
 
     private Task<IReadOnlyList<NodeMembers>> Nodes(Sql which, CancellationToken cancellation) =>
         database.Query<NodeMembers>(

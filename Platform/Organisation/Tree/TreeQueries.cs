@@ -54,24 +54,29 @@ public sealed class TreeQueries(HubDatabase database) : IFeature
             ? node
             : null;
 
-    /// <summary>Nodes directly below on one of the two lines, by name, after the one named.</summary>
-    public Task<IReadOnlyList<TreeNode>> Children(
+    /// <summary>Nodes directly below on one of the two lines, 第2 before 第10, after the one named.</summary>
+    public async Task<IReadOnlyList<TreeNode>> Children(
         string parent,
         bool sector,
         string? name,
         string? after,
         int? count,
         CancellationToken cancellation = default
-    ) =>
-        sector
-            ? Nodes(
-                $"(n.sector_parent = {parent} or (n.parent = {parent} and n.sector_parent is null))",
-                name,
-                after,
-                count,
-                cancellation
-            )
-            : Nodes($"n.parent = {parent}", name, after, count, cancellation);
+    )
+    {
+        Sql which = sector
+            ? (Sql)$"(n.sector_parent = {parent} or (n.parent = {parent} and n.sector_parent is null))"
+            : (Sql)$"n.parent = {parent}";
+        var ids = await NodeOrder.Page(
+            database,
+            $"{which} and {IsListed}",
+            Paging.Clamp(count),
+            (name ?? "", after ?? ""),
+            cancellation
+        );
+        var nodes = await Nodes($"n.id in {ids}", null, null, count, cancellation);
+        return [.. nodes.OrderBy(node => Array.IndexOf(ids, node.Id))];
+    }
 
     /// <summary>Nodes of a subtree whose name contains the text, by name, after the one named.</summary>
     public Task<IReadOnlyList<TreeNode>> Search(
@@ -150,6 +155,8 @@ public sealed class TreeQueries(HubDatabase database) : IFeature
         database.Query<TreeStep>($"select id, kind, name from node where id in {ids}", cancellation);
 
     // By name and id: a page costs the same wherever it stands.
+    private static Sql IsListed => $"n.dissolved_at is null and n.kind not in ('Virtual', 'LifeGroup')";
+
     private Task<IReadOnlyList<TreeNode>> Nodes(
         Sql which,
         string? name,
@@ -165,7 +172,7 @@ public sealed class TreeQueries(HubDatabase database) : IFeature
                 case when exists (select 1 from node c where c.dissolved_at is null
                     and (c.parent = n.id or c.sector_parent = n.id)) then 1 else 0 end as below
             from node n
-            where {which} and n.dissolved_at is null and n.kind not in ('Virtual', 'LifeGroup')
+            where {which} and {IsListed}
                 and (n.name > {name ?? ""} or (n.name = {name ?? ""} and n.id > {after ?? ""}))
             order by n.name, n.id limit {Paging.Clamp(count)}
             """,
