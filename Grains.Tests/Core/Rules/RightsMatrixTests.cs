@@ -244,6 +244,8 @@ public sealed class RightsMatrixTests
         .. Of("the root's secretary", typeof(SetMeetingPolicy), typeof(SwitchPart)),
         .. Of("may call that kind, by another post than Operations", typeof(EnterLate)),
         .. Of("may chair the meeting", "IGatheringGrain.GetChairVoteView"),
+        .. Of("Lead, or the organisation's own officers", "IGatheringGrain.GetUnitRoster"),
+        .. Of("only answers whether one is the member's own officer", "IGatheringGrain.LooksAfter"),
         .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.RunVoteStep"),
         .. Of("may know of the meeting", "IGatheringGrain.GetVotes"),
         .. Of("on the box's list of voters, and no reset account", "ISecretBoxGrain.Cast"),
