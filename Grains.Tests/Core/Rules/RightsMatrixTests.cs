@@ -147,14 +147,7 @@ public sealed class RightsMatrixTests
             typeof(RaiseHand),
             typeof(AskQuestion)
         ),
-        .. Of(
-            "one's own, else Lead",
-            typeof(ExcuseMember),
-            typeof(WithdrawExcuse),
-            typeof(LowerHand),
-            typeof(EndFloor),
-            typeof(CloseMicrophone)
-        ),
+        .. Of("one's own, else Lead", typeof(LowerHand), typeof(EndFloor), typeof(CloseMicrophone)),
         .. Of("inside: the chair, the lecturer, who has the floor, or anybody in free talk", typeof(OpenMicrophone)),
         .. Of("the chair, the lecturer, or who has the floor", typeof(ShowPage), typeof(CueFilm)),
         .. Of("inside: a screen as for slides, a camera as for a microphone", typeof(OpenFeed)),
@@ -187,7 +180,9 @@ public sealed class RightsMatrixTests
             "Lead",
             [.. HubModules.Types.Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOfficerCommand)))]
         ),
-        .. Of("Lead; one's own 离场", typeof(MarkOnSite)),
+        .. Of("one's own, else Lead or the member's own officers", typeof(ExcuseMember), typeof(WithdrawExcuse)),
+        .. Of("Lead or the member's own officers", typeof(Remind), typeof(RemindUnit)),
+        .. Of("Lead or the member's own officers; one's own 离场", typeof(MarkOnSite)),
         .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
         .. Of("a guest who has entered", typeof(GuestHere)),
         .. Of("reads only one's own notices", typeof(NoticeRequest)),
@@ -249,6 +244,8 @@ public sealed class RightsMatrixTests
         .. Of("the root's secretary", typeof(SetMeetingPolicy), typeof(SwitchPart)),
         .. Of("may call that kind, by another post than Operations", typeof(EnterLate)),
         .. Of("may chair the meeting", "IGatheringGrain.GetChairVoteView"),
+        .. Of("Lead, or the organisation's own officers", "IGatheringGrain.GetUnitRoster"),
+        .. Of("only answers whether one is the member's own officer", "IGatheringGrain.LooksAfter"),
         .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.RunVoteStep"),
         .. Of("may know of the meeting", "IGatheringGrain.GetVotes"),
         .. Of("on the box's list of voters, and no reset account", "ISecretBoxGrain.Cast"),

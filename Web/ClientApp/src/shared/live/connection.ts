@@ -38,6 +38,7 @@ const EVENTS = Object.keys({
   frame: 1,
   resync: 1,
   roster: 1,
+  units: 1,
   branch: 1,
   participation: 1,
   news: 1,
