@@ -154,9 +154,9 @@ public sealed class TreeQueries(HubDatabase database) : IFeature
     private Task<IReadOnlyList<TreeStep>> Steps(string[] ids, CancellationToken cancellation) =>
         database.Query<TreeStep>($"select id, kind, name from node where id in {ids}", cancellation);
 
-    // By name and id: a page costs the same wherever it stands.
     private static Sql IsListed => $"n.dissolved_at is null and n.kind not in ('Virtual', 'LifeGroup')";
 
+    // By name and id: a page costs the same wherever it stands.
     private Task<IReadOnlyList<TreeNode>> Nodes(
         Sql which,
         string? name,
