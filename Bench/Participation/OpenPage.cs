@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.SignalR.Client;
 using Modules.Meetings;
-using Platform.Http;
 using Platform.Organisation;
 using Platform.Storage;
 
@@ -15,6 +15,11 @@ namespace Bench.Participation;
 internal sealed class OpenPage(string url, string token, string root) : IAsyncDisposable
 {
     private static readonly TimeSpan ReadsApart = TimeSpan.FromSeconds(3);
+
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        Converters = { new JsonStringEnumConverter(), new UnixMilliseconds() },
+    };
 
     private readonly HubConnection _hub = HubClient.Create(url, $"hub-session={token}");
     private readonly ConcurrentDictionary<string, ParticipationLive> _levels = new();
@@ -59,7 +64,7 @@ internal sealed class OpenPage(string url, string token, string root) : IAsyncDi
     {
         _hub.On<JsonElement>("participation", json =>
         {
-            var live = json.Deserialize<ParticipationLive>(ApiJson.Options)!;
+            var live = json.Deserialize<ParticipationLive>(Json)!;
             _levels[live.Own.Node] = live;
             Pushed?.Invoke(live);
         });
@@ -117,6 +122,18 @@ internal sealed class OpenPage(string url, string token, string root) : IAsyncDi
     {
         var body = await _http.GetByteArrayAsync(path);
         Received += body.Length;
-        return JsonSerializer.Deserialize<T>(body, ApiJson.Options)!;
+        return JsonSerializer.Deserialize<T>(body, Json)!;
+    }
+
+    private sealed class UnixMilliseconds : JsonConverter<DateTimeOffset>
+    {
+        public override DateTimeOffset Read(
+            ref Utf8JsonReader reader,
+            Type typeToConvert,
+            JsonSerializerOptions options
+        ) => DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64());
+
+        public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
+            writer.WriteNumberValue(value.ToUnixTimeMilliseconds());
     }
 }

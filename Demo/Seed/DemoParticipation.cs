@@ -90,8 +90,9 @@ internal sealed class DemoParticipation(IServiceProvider services, string away, 
                     }
                 }
 
+                var refusal = await services.GetRequiredService<CommandRunner>().Run(changes);
                 stopping.ThrowIfCancellationRequested();
-                if (await services.GetRequiredService<CommandRunner>().Run(changes) is { } refusal)
+                if (refusal is not null)
                 {
                     throw new InvalidOperationException($"The demo's year could not be recorded: {refusal.Rule}.");
                 }

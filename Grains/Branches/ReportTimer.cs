@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Platform.Organisation;
 
 namespace Grains.Branches;
@@ -22,6 +23,8 @@ internal sealed class ReportTimer(IGrainBase grain, TimeProvider clock, Action r
     /// <summary>A timer may fire a little early or late. This margin keeps it from using one slot twice.</summary>
     private static readonly TimeSpan HalfSecond = TimeSpan.FromMilliseconds(500);
 
+    private readonly ISiloStatusOracle _silo =
+        grain.GrainContext.ActivationServices.GetRequiredService<ISiloStatusOracle>();
     private IGrainTimer? _timer;
     private long? _reportedAt;
     private bool _isReportDue;
@@ -63,7 +66,12 @@ internal sealed class ReportTimer(IGrainBase grain, TimeProvider clock, Action r
     {
         (_isReportDue, _reportedAt) = (false, clock.GetTimestamp());
         Schedule(notBefore: BranchReports.RenewEvery - HalfSecond);
-        report();
+        // While its silo stops, a report could only fail to activate the grain above.
+        if (_silo.CurrentStatus == SiloStatus.Active)
+        {
+            report();
+        }
+
         return Task.CompletedTask;
     }
 

@@ -169,7 +169,7 @@ public sealed class SixtyBranchesStoryTests(SmallHub hub) : IClassFixture<SmallH
             }
         );
         await hub.SubmitAsync(round.Gathering, new Close(round.Chair));
-        await hub.Services.GetRequiredService<FigureCounting>().CountAll(default);
+        await hub.Services.GetRequiredService<FigureCounting>().CatchUp("/", default);
     }
 
     private async Task<Visitor> VisitAsync(string name, Person person, bool phone, string page)
