@@ -12,7 +12,8 @@ namespace Bench.Participation;
 /// The top secretary with 参与 open. Like the page, she watches each unfolded level, and reads the figures again when they
 /// have changed, at most every three seconds.
 /// </summary>
-internal sealed class OpenPage(string url, string token, string root) : IAsyncDisposable
+/// <param name="tokens">Her sessions. Requests take turns among them, because one may make only 1,200 a minute.</param>
+internal sealed class OpenPage(string url, string[] tokens, string root) : IAsyncDisposable
 {
     private static readonly TimeSpan ReadsApart = TimeSpan.FromSeconds(3);
 
@@ -21,14 +22,11 @@ internal sealed class OpenPage(string url, string token, string root) : IAsyncDi
         Converters = { new JsonStringEnumConverter(), new UnixMilliseconds() },
     };
 
-    private readonly HubConnection _hub = HubClient.Create(url, $"hub-session={token}");
+    private readonly HubConnection _hub = HubClient.Create(url, $"hub-session={tokens[0]}");
     private readonly ConcurrentDictionary<string, ParticipationLive> _levels = new();
     private readonly CancellationTokenSource _closed = new();
-    private readonly HttpClient _http = new(LoopbackTls.Handler())
-    {
-        BaseAddress = new Uri(url),
-        DefaultRequestHeaders = { { "Cookie", $"hub-session={token}" } },
-    };
+    private readonly HttpClient _http = new(LoopbackTls.Handler()) { BaseAddress = new Uri(url) };
+    private int _requests;
     private Task _following = Task.CompletedTask;
 
     public event Action<ParticipationLive>? Pushed;
@@ -46,7 +44,7 @@ internal sealed class OpenPage(string url, string token, string root) : IAsyncDi
     {
         var (secretary, root) = await FindTopSecretaryAsync(database);
         await database.Execute($"update credential set must_change = 0 where member = {secretary}");
-        var page = new OpenPage(url, (await Provision.SignInAsync(database, [secretary]))[0], root);
+        var page = new OpenPage(url, await Provision.SignInAsync(database, [secretary]), root);
         await page.WatchAsync([]);
         return page;
     }
@@ -120,7 +118,10 @@ internal sealed class OpenPage(string url, string token, string root) : IAsyncDi
 
     private async Task<T> GetAsync<T>(string path)
     {
-        var body = await _http.GetByteArrayAsync(path);
+        using var request = new HttpRequestMessage(HttpMethod.Get, path);
+        request.Headers.Add("Cookie", $"hub-session={tokens[_requests++ % tokens.Length]}");
+        using var answer = await _http.SendAsync(request);
+        var body = await answer.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
         Received += body.Length;
         return JsonSerializer.Deserialize<T>(body, Json)!;
     }

@@ -23,6 +23,7 @@ internal sealed class ParticipationRun(
 {
     private const int WarmUps = 40;
     private const int Repeats = 40;
+    private const int Sessions = 50;
 
     /// <summary>She unfolds this many rows, which is all of them in the enterprise.</summary>
     private const int Unfolded = 30;
@@ -33,7 +34,7 @@ internal sealed class ParticipationRun(
 
     private readonly ConcurrentQueue<long> _connectedAt = new();
     private MeetingBranch[] _branches = [];
-    private string _token = "";
+    private string[] _tokens = [];
     private string _root = "";
 
     private static int ThisYear => HubCalendar.Usual.DateOf(TestDate.Now).Year;
@@ -44,8 +45,13 @@ internal sealed class ParticipationRun(
     public async Task<ParticipationFigures> RunAsync()
     {
         await database.Execute($"update credential set must_change = 0", cancellation);
+        // The hub then ends the demo's own running meetings as it starts.
+        await database.Execute(
+            $"update gathering set closes_at = opened_at + 60000 where state = 'Open'",
+            cancellation
+        );
         (var secretary, _root) = await OpenPage.FindTopSecretaryAsync(database);
-        _token = (await Provision.SignInAsync(database, [secretary]))[0];
+        _tokens = await Provision.SignInAsync(database, [.. Enumerable.Repeat(secretary, Sessions)]);
         _branches = await MeetingBranch.SignInAsync(database, plan.Meetings, except: secretary);
         await Task.WhenAll(nodes.Select(static node => node.StartAsync()));
         await PastHub.SettleAsync(nodes[0].Process, () => postgres?.Cpu() ?? 0, cancellation);
@@ -80,7 +86,7 @@ internal sealed class ParticipationRun(
         }
     }
 
-    private OpenPage NewPage() => new(nodes[0].Url, _token, _root);
+    private OpenPage NewPage() => new(nodes[0].Url, _tokens, _root);
 
     /// <summary>Returns the higher figures of this year and the last.</summary>
     private async Task<(double CpuMs, double Kb)> TimePageAsync(bool unfoldsAll)
@@ -146,7 +152,7 @@ internal sealed class ParticipationRun(
             await branch.SummonAsync(nodes[0].Url, stop)
         );
         var failed = await ArriveAsync(Everybody, plan.Arriving, nth => nodes[nth % nodes.Length].Url);
-        await WaitAsync(() => IsRight(page, stayed: 0));
+        await WaitUntilRightAsync(page, stayed: 0);
         return (rows.P95, top.P95, failed);
     }
 
@@ -171,7 +177,7 @@ internal sealed class ParticipationRun(
             await opened.WatchAsync(WatchedParents);
             return opened;
         });
-        await WaitAsync(() => IsRight(page, stayed: Everybody.Count() - cutOff.Count));
+        await WaitUntilRightAsync(page, stayed: Everybody.Count() - cutOff.Count);
         var seconds = Math.Round(clock.Elapsed.TotalSeconds, 1);
         await returning;
         return seconds;
@@ -280,13 +286,15 @@ internal sealed class ParticipationRun(
         }
     }
 
-    private async Task WaitAsync(Func<bool> isDone)
+    private async Task WaitUntilRightAsync(OpenPage page, int stayed)
     {
-        for (var clock = Stopwatch.StartNew(); !isDone(); await Task.Delay(100, cancellation))
+        for (var clock = Stopwatch.StartNew(); !IsRight(page, stayed); await Task.Delay(100, cancellation))
         {
             if (clock.Elapsed > Patience)
             {
-                throw new TimeoutException("The page's live figures never became right.");
+                throw new TimeoutException(
+                    $"The page shows {page.Top?.Own} for {_branches.Length} meetings and {stayed + _connectedAt.Count} people."
+                );
             }
         }
     }

@@ -140,7 +140,12 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
             do
             {
                 await SettleAsync(hub, static () => 0, cancellation);
-            } while (await database.First<string>($"select id from duty_touch limit 1", cancellation) is not null);
+            } while (
+                await database.First<bool>(
+                    $"select case when {Sql.AnyRow($"duty_touch", $"turnout_due")} then 1 else 0 end",
+                    cancellation
+                )
+            );
             await hub.StopAsync();
         }
 
