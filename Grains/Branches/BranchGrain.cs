@@ -27,6 +27,7 @@ internal sealed class BranchGrain(BranchPositions positions, TimeProvider clock,
     private BranchPosition _position = BranchPosition.None;
     private long? _positionReadAt;
     private DateTimeOffset? _figuresChangedAt;
+    private Task _passingOnFigures = Task.CompletedTask;
     private int? _lastPushedOnline;
 
     private string Id => this.GetPrimaryKeyString();
@@ -63,10 +64,23 @@ internal sealed class BranchGrain(BranchPositions positions, TimeProvider clock,
             child.IsIdle ? State.Children.Remove(child.Figures.Node) : State.Children.Renew(child.Figures.Node, child)
         );
 
-    public Task NoteFiguresChanged()
+    // An idle grain reports no summary, so this goes up by itself. Calls that come during the read are passed on as one.
+    public async Task NoteFiguresChanged()
     {
         _figuresChangedAt = clock.Now();
-        return NoteChangeIf(_participationWatchers.Count > 0);
+        await NoteChangeIf(_participationWatchers.Count > 0);
+        if (_passingOnFigures.IsCompleted)
+        {
+            await (_passingOnFigures = PassOn());
+        }
+
+        async Task PassOn()
+        {
+            if (await positions.Get(Id) is { Parent: { } parent })
+            {
+                GetBranch(parent).NoteFiguresChanged().Ignore();
+            }
+        }
     }
 
     // Without watchers the notice is not needed, because a page that opens later loads the current data.

@@ -21,6 +21,7 @@ internal static class VirtualNotifications
         if (isPublic)
         {
             grains.NotifyEach(applicants.Select(member => new MemberNotice(member, notice)));
+            grains.GetGrain<IBranchGrain>(after.Node).NoteFiguresChanged().Ignore();
         }
 
         if (isPublic || before.Secretary != after.Secretary || before.Election?.Id != after.Election?.Id)

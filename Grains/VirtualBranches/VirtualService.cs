@@ -178,6 +178,7 @@ public sealed class VirtualService(
             .Write(CreateWrites(row, [(me, now)], found.Rules, found.Pledge, maxMemberships))
             .Audit(VirtualActions.Found, id, $"rules {found.Rules}, pledge {found.Pledge}")
             .Push(me, NoticeKind, id)
+            .NotifyParticipation(id)
             .Answer("founded");
     }
 

@@ -26,9 +26,12 @@ public sealed class SixtyBranchesStoryTests(SmallHub hub) : IClassFixture<SmallH
 
         // The open page follows a meeting that ends.
         await HoldMeetingWithPromiseAsync();
-        await Expect(desk.At("participation-line")).ToContainTextAsync("60 个支部中 1 个开了会");
+        await Expect(desk.At("participation-line")).ToContainTextAsync("60 个支部中 1 个自己开了会");
         var running = await hub.OpenAsync("旺季排班怎么办");
         await hub.SubmitAsync(running, new Enter(await hub.ActorAsync(Tenant.Officer), "desk"));
+
+        await Expect(desk.At("participation-meeting")).ToContainTextAsync("旺季排班怎么办");
+        await Expect(desk.At("summon-banner")).ToHaveCountAsync(0);
 
         await using var phone = await VisitAsync("sixty-phone", Tenant.OfficerAbove, phone: true, "/");
         await desk.TapAsync("nav-now");
@@ -53,7 +56,7 @@ public sealed class SixtyBranchesStoryTests(SmallHub hub) : IClassFixture<SmallH
         (string TestId, string Answer)[] answers =
         [
             ("participation-meeting", "旺季排班怎么办"),
-            ("participation-line", "60 个支部中 1 个开了会"),
+            ("participation-line", "60 个支部中 1 个自己开了会"),
             ("participation-line", "5 人中有 2 人至少参加了一次"),
             ("participation-promises", "已办结 0 件，在办 1 件，逾期 0 件"),
         ];

@@ -44,6 +44,7 @@ public sealed class TileStoryTests(SmallHub hub) : IClassFixture<SmallHub>
         await chair.ReturnAsync((session.Chair.Number, Person.Password));
         await chair.Page.GotoAsync($"/console/{session.Id}");
         await chair.At("console-arriving").WaitForAsync();
+        await chair.At("console-part-units").WaitForAsync();
         await Expect(chair.At("console-again").Or(chair.At("roster-remind"))).ToHaveCountAsync(0);
         foreach (var person in crowd.Where(static (_, n) => n % 4 > 0))
         {
@@ -68,7 +69,7 @@ public sealed class TileStoryTests(SmallHub hub) : IClassFixture<SmallHub>
             phone.Page.Locator($"li[data-member='{ill.Id}']")
         );
         await Expect(illRow).ToContainTextAsync("未激活");
-        await Expect(lateRow).ToContainTextAsync("还没提醒");
+        await Expect(lateRow).ToContainTextAsync("还没提醒 · 没有开通手机提醒");
         await phone.ShootAsync("tiles-names");
         await lateRow.GetByTestId("unit-remind").ClickAsync();
         await Expect(lateRow).ToContainTextAsync("已提醒");

@@ -39,6 +39,48 @@ public sealed class PastWorkTests(SqliteGrains hub) : IClassFixture<SqliteGrains
         Assert.InRange(old.Member - young.Member, 0, 450 * MaxStepsOfOwnMeeting);
     }
 
+    [Fact]
+    public async Task The_participation_page_costs_no_more_after_ten_years_than_after_one()
+    {
+        var committee = await _scene.NodeAsync(kind: NodeKind.Committee);
+        RosterNode[] branches = [await _scene.NodeAsync(committee), await _scene.NodeAsync(committee)];
+        var node = new NodeRow(committee.Id, committee.Parent, committee.Kind, committee.Name, committee.Path);
+        var year = Period.From(Cycle.Year, HubCalendar.Usual.DateOf(hub.Clock.Now())).Previous;
+
+        await MeetMonthlyAsync(years: 1, skipped: 0);
+        var young = await StepsAsync(ReadPageAsync);
+        await MeetMonthlyAsync(years: 9, skipped: 1);
+        var old = await StepsAsync(ReadPageAsync);
+
+        Assert.InRange(old, 1, young * 1.1);
+
+        async Task MeetMonthlyAsync(int years, int skipped)
+        {
+            foreach (var monthsBack in Enumerable.Range(skipped * 12 + 1, years * 12))
+            {
+                foreach (var branch in branches)
+                {
+                    var day = year.Ends(HubCalendar.Usual).AddDays(14).AddMonths(-monthsBack);
+                    await _scene.CountedMeetingAsync(branch, day, expected: 10, present: 8);
+                }
+            }
+
+            await hub.Services.GetRequiredService<FigureCounting>().CatchUp("/", default);
+        }
+
+        async Task ReadPageAsync()
+        {
+            var table = await hub
+                .Services.GetRequiredService<ParticipationTables>()
+                .Read(node, year, MeetingFilter.All, isWhole: false, default);
+            var summary = await hub
+                .Services.GetRequiredService<ParticipationSummaries>()
+                .Read(node, Period.From(Cycle.Month, year.First), default);
+            Assert.Equal(Enumerable.Repeat(16, 12), table.Top.Present);
+            Assert.Equal(2, summary.BranchesMet);
+        }
+    }
+
     private async Task<(long Rights, long Timeline, long Committee, long Branch, long Member)> WorkAsync(
         RosterNode committee,
         RosterNode branch

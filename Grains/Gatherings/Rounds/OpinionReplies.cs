@@ -92,7 +92,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
                 """
             )
             .Audit(RoundActions.Reply, gathering, $"{opinion} {reply.Kind}")
-            .NotifyParticipation(NodePaths.Upwards(info.NodePath));
+            .NotifyParticipation(info.Node);
         return isOver
             ? changes.May(PromiseNotices.Add(gathering, opinion, $"{reply.Version}", reply.At, rings: false))
             : changes;
@@ -106,7 +106,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
     {
         var (gathering, opinion) = (promise.Gathering, promise.Opinion);
         var attended = await database.Query<string>(PromiseNotices.Attended(gathering));
-        var path = await database.First<string>($"select node_path from gathering where id = {gathering}");
+        var host = await database.First<string>($"select node from gathering where id = {gathering}");
         // Must fails the command if a newer reply exists; May can change no row. The inbox notification is added once
         // for each version, outcome and date.
         var notice = new Notice(NoticeKinds.Answered, gathering);
@@ -136,7 +136,7 @@ public sealed class OpinionReplies(HubDatabase database) : IFeature
                 )
             )
             .NotifyEach([.. attended.Select(member => new MemberNotice(member, notice))])
-            .NotifyParticipation(NodePaths.Upwards(path ?? ""));
+            .NotifyParticipation(host!);
     }
 
     private Task<IReadOnlyList<ReplyRow>> Read(Sql which) =>

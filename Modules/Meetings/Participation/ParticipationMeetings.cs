@@ -69,12 +69,17 @@ internal sealed class ParticipationMeetings(HubDatabase database) : IFeature
                         it.Expected,
                         it.Present,
                         it.Excused,
-                        attended.Contains(it.Id) || RosterScope.IsOpenTo(it.Type, it.HostPath, it.Summoner, reader)
+                        attended.Contains(it.Id) || MayOpen(reader, it)
                     )),
             ],
             lines.Count > Paging.Default ? offset + Paging.Default : null
         );
     }
+
+    /// <summary>The page leads no level above to the record of a 生活会, which names its topic.</summary>
+    private static bool MayOpen(Actor reader, TurnoutLine meeting) =>
+        RosterScope.IsOpenTo(meeting.Type, meeting.HostPath, meeting.Summoner, reader)
+        && (!meeting.Type.IsLifeMeeting() || reader.Offices.Any(it => it.Node == meeting.Host));
 
     /// <param name="which">A condition on the row <c>t</c> of <c>meeting_turnout</c>.</param>
     public Task<IReadOnlyList<TurnoutLine>> Read(Sql which, int count, int offset, CancellationToken cancellation) =>

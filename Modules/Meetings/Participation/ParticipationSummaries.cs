@@ -3,7 +3,7 @@ using Grains.Gatherings;
 namespace Modules.Meetings;
 
 /// <summary>Answers for one month whether every branch met and people were reached, and whether the promises are kept.</summary>
-internal sealed class ParticipationSummaries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class ParticipationSummaries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     private const int MaxOpenPromises = 20;
 

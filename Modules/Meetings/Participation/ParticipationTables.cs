@@ -3,7 +3,7 @@ using Grains.Branches;
 namespace Modules.Meetings;
 
 /// <summary>Reads organisations by months from the stored sums. It reads no meeting, so a year costs the same at any age.</summary>
-internal sealed class ParticipationTables(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class ParticipationTables(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>The page unfolds a further level only while it stays within this many rows.</summary>
     private const int MaxUnfoldedRows = 160;

@@ -3,7 +3,7 @@ namespace Modules.Meetings;
 /// <summary>An organisation and those below it by the months of a year. It counts people and names none.</summary>
 /// <param name="FirstYear">The earliest year in which the organisation has figures, or else this one.</param>
 /// <param name="Uncounted">How many meetings have just ended or changed, and are not yet in the figures.</param>
-internal sealed record ParticipationTable(int Year, int FirstYear, int Uncounted, ParticipationRow Top);
+public sealed record ParticipationTable(int Year, int FirstYear, int Uncounted, ParticipationRow Top);
 
 /// <summary>
 /// One organisation with all that stood below it on each meeting's day. The lists have one number for each month, from
@@ -14,7 +14,7 @@ internal sealed record ParticipationTable(int Year, int FirstYear, int Uncounted
 /// <param name="Unsigned">Those of the meetings whose minutes are not signed, which makes the month provisional.</param>
 /// <param name="Expected">应到, added up over the meetings.</param>
 /// <param name="Present">实到</param>
-internal sealed record ParticipationRow(
+public sealed record ParticipationRow(
     string Id,
     string Name,
     NodeKind Kind,
@@ -42,7 +42,7 @@ internal sealed record ParticipationRow(
 /// <param name="Unnamed">Meetings whose records give numbers without all the names. Their unnamed people are in neither count.</param>
 /// <param name="Branches">The branches that are at or below it today.</param>
 /// <param name="BranchesMet">Those of them that held a meeting themselves, or whose 党小组 did.</param>
-internal sealed record ParticipationSummary(
+public sealed record ParticipationSummary(
     string Month,
     int Meetings,
     int PeopleExpected,
@@ -59,11 +59,11 @@ internal sealed record ParticipationSummary(
 /// <param name="Running">Open today, and not yet due.</param>
 /// <param name="Late">Open today, and past their day.</param>
 /// <param name="Open">The first 20 open ones, by their day.</param>
-internal sealed record PromiseSummary(int Done, int Declined, int Running, int Late, OpenPromise[] Open);
+public sealed record PromiseSummary(int Done, int Declined, int Running, int Late, OpenPromise[] Open);
 
 /// <param name="Gathering">The meeting in which it was made. Absent for a promise of an organisation below.</param>
 /// <param name="Text">What was promised. Absent for a promise of an organisation below, or of a confidential meeting.</param>
-internal sealed record OpenPromise(
+public sealed record OpenPromise(
     string HostName,
     DateOnly Due,
     string? Gathering,

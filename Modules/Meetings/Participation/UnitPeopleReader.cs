@@ -5,10 +5,11 @@ namespace Modules.Meetings;
 /// <summary>An expected person in a running gathering. Name and id are empty where the member withholds them.</summary>
 /// <param name="RemindFrom">From when the caller may remind them again.</param>
 /// <param name="NotJoined">未激活: absent, and has never signed in.</param>
+/// <param name="NoChannel">Absent, and sees a reminder only in an open app.</param>
 /// <param name="ExcusedByOfficer">An officer entered the excuse, and so may take it back.</param>
 internal sealed record UnitPersonView(
     string Member,
-    [property: NameOf("Member", Also = ["Reason", "NotJoined"], Line = WithheldLine.GoesLast)] string Name,
+    [property: NameOf("Member", Also = ["Reason", "NotJoined", "NoChannel"], Line = WithheldLine.GoesLast)] string Name,
     Presence Presence,
     bool Inside,
     bool OnSite,
@@ -16,6 +17,7 @@ internal sealed record UnitPersonView(
     DateTimeOffset? RemindedAt,
     DateTimeOffset? RemindFrom,
     bool? NotJoined,
+    bool? NoChannel,
     bool ExcusedByOfficer
 )
 {
@@ -25,7 +27,8 @@ internal sealed record UnitPersonView(
 internal sealed record UnitPeopleView(UnitPersonView[] People);
 
 /// <summary>Reads one organisation's people from a running gathering, for its officers or for the organisation's own.</summary>
-internal sealed class UnitPeopleReader(IGrainFactory grains, NotJoinedQueries notJoined) : IWebFeature
+internal sealed class UnitPeopleReader(IGrainFactory grains, NotJoinedQueries notJoined, ReachQueries reach)
+    : IWebFeature
 {
     /// <summary>Also returns as whom the caller reads the names.</summary>
     public async Task<(Refusal? Refusal, UnitPeopleView View, ListReader Reader)> Read(
@@ -41,11 +44,12 @@ internal sealed class UnitPeopleReader(IGrainFactory grains, NotJoinedQueries no
         // As on a meeting's roster, officers who stand between the members' branch and the host read no reasons.
         var readsReasons = RosterScope.ReadsReasons(info, actor) || (!isAboveBranches && !actor.IsPaused);
         var statuses = roster.People.Select(static it => it.Status);
-        var neverSignedIn = await notJoined.FindNotActivated(
-            entrance.Gathering,
-            [.. statuses.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Line.Member)],
-            cancellation
-        );
+        string[] absent =
+        [
+            .. statuses.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Line.Member),
+        ];
+        var neverSignedIn = await notJoined.FindNotActivated(entrance.Gathering, absent, cancellation);
+        var withoutChannel = await reach.FindWithoutChannel(info, absent, cancellation);
         var people = Array.ConvertAll(roster.People, it => new UnitPersonView(
             it.Status.Line.Member,
             it.Status.Line.Name,
@@ -56,6 +60,7 @@ internal sealed class UnitPeopleReader(IGrainFactory grains, NotJoinedQueries no
             it.Status.RemindedAt,
             it.RemindFrom,
             neverSignedIn.Contains(it.Status.Line.Member) ? true : null,
+            withoutChannel.Contains(it.Status.Line.Member) ? true : null,
             it.IsExcusedByOfficer
         ));
         var reader =

@@ -23,7 +23,7 @@ internal sealed class ReachQueries(
     )
     {
         var now = clock.Now();
-        var people = (await Calls(gathering.Info, cancellation))
+        var people = (await Calls(gathering.Info, $"1 = 1", cancellation))
             .GroupBy(static call => call.Member)
             .ToLookup(calls => calls.Max(call => call.Stands(now)));
         AbsentLine[] lost =
@@ -61,10 +61,26 @@ internal sealed class ReachQueries(
         };
     }
 
+    /// <summary>Those of these absent people whose phones Hub has no way to ring.</summary>
+    public async Task<HashSet<string>> FindWithoutChannel(
+        GatheringInfo gathering,
+        string[] members,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await Calls(gathering, $"l.member in {members}", cancellation))
+                .Where(static call => call.Why == Unreached.NoChannel)
+                .Select(static call => call.Member),
+        ];
+
     /// <summary>
     /// The calls to everybody who has neither come nor excused themselves, each member's in their order.
     /// </summary>
-    private async Task<IReadOnlyList<OpenCall>> Calls(GatheringInfo gathering, CancellationToken cancellation)
+    private async Task<IReadOnlyList<OpenCall>> Calls(
+        GatheringInfo gathering,
+        Sql which,
+        CancellationToken cancellation
+    )
     {
         string[] ways = await hold.IsOn()
             ? []
@@ -91,7 +107,7 @@ internal sealed class ReachQueries(
                 case when {SignedIn.Ever($"l.member")} then 1 else 0 end as joined
             from roster_line l join gathering g on g.id = l.gathering
             left join inbox i on i.member = l.member and i.place = l.gathering and i.urgency = {Urgency.Now}
-            where l.gathering = {gathering.Id} and l.expected = 1
+            where l.gathering = {gathering.Id} and l.expected = 1 and {which}
                 and not exists (select 1 from attendance_mark a where a.gathering = l.gathering and a.member = l.member)
                 and not exists (select 1 from excuse e where e.gathering = l.gathering and e.member = l.member
                     and e.reason <> '')

@@ -13,8 +13,8 @@ public static class BranchPages
         return ChangesWorklist(kind) ? changes.NotifyWorklist(node) : changes;
     }
 
-    /// <summary>After the commit, has the open participation pages of these organisations read their figures again.</summary>
-    public static Changes NotifyParticipation(this Changes changes, IReadOnlyCollection<string> nodes) =>
+    /// <summary>After the commit, refreshes the open participation pages of these organisations and of all above them.</summary>
+    public static Changes NotifyParticipation(this Changes changes, params string[] nodes) =>
         changes.AfterCommit(grains =>
         {
             foreach (var node in nodes)

@@ -42,7 +42,7 @@ public interface IBranchGrain : IGrainWithStringKey
     [Alias("child"), AlwaysInterleave]
     Task ReportChild(BranchSummary child);
 
-    /// <summary>Tells the participation pages that this organisation's stored figures or promises have changed.</summary>
+    /// <summary>Has the participation pages of this organisation, and of all above it, read their table and promises again.</summary>
     [Alias("figures"), AlwaysInterleave]
     Task NoteFiguresChanged();
 

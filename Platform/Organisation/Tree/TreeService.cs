@@ -338,7 +338,7 @@ public sealed class TreeService(
         {
             _ = id!.StartsWith("m-", StringComparison.Ordinal)
                 ? changes.Push(id, "organisation", id)
-                : changes.NotifyPage(id, "organisation", id);
+                : changes.NotifyPage(id, "organisation", id).NotifyParticipation(id);
         }
 
         return changes;

@@ -256,6 +256,40 @@ public sealed class ParticipationPageTests(HubServer hub) : IClassFixture<HubSer
         await page.HearAsync("figuresChangedAt");
     }
 
+    [Fact]
+    public async Task An_open_page_is_told_when_a_branch_is_merged()
+    {
+        await using var page = await Live.Subscriber.ConnectAsync(hub, _top, hub.Origin);
+        await page.DoAsync("WatchParticipation", _top.Node, true);
+
+        await hub.DoAsync(
+            _top,
+            $"/api/org/nodes/{_tenth.Member.Node}/merge",
+            new { requestId = Moves.Request(), into = _second.Member.Node }
+        );
+
+        await page.HearAsync("figuresChangedAt");
+    }
+
+    [Fact]
+    public async Task The_page_links_to_the_record_of_a_life_meeting_only_for_the_branch_that_held_it()
+    {
+        await hub.HoldAsync(_tenth.Secretary, "flash", "排班", _tenth.Secretary);
+        await hub.HoldAsync(_tenth.Secretary, "organisationalLife", "对照检查迟到问题", _tenth.Secretary);
+        await CountAsync();
+
+        Assert.Equal(["flash"], await LinkedAsync(_top));
+        Assert.Equal(["flash", "organisationalLife"], await LinkedAsync(_tenth.Secretary));
+
+        async Task<IEnumerable<string>> LinkedAsync(Person reader) =>
+            (await hub.ReadAsync(reader, $"/api/nodes/{_tenth.Member.Node}/participation/meetings?month={Month.Id}"))
+                .GetProperty("meetings")
+                .EnumerateArray()
+                .Where(static it => it.GetProperty("mayOpen").GetBoolean())
+                .Select(static it => it.Text("type"))
+                .Order(StringComparer.Ordinal);
+    }
+
     [Theory]
     [InlineData("?kinds=party")]
     [InlineData("?year=2999")]

@@ -176,11 +176,12 @@ describe('the stored figures', () => {
 
 describe('Today', () => {
   const live = [
-    { id: 'below', node: 'b-2', mine: {} },
-    { id: 'held', node: 'b-top', mine: {} },
-    { id: 'expected', node: 'b-3', mine: { expected: true } },
-    { id: 'summoned', node: 'b-4', mine: {}, summoner: '林岚' },
-    { id: 'virtual', node: 'v-1', mine: {} },
+    { id: 'below', node: 'b-2', mine: { officer: true } },
+    { id: 'held', node: 'b-top', mine: { officer: true } },
+    { id: 'expected', node: 'b-3', mine: { officer: true, expected: true } },
+    { id: 'invited', node: 'b-elsewhere', mine: {} },
+    { id: 'summoned', node: 'b-4', mine: { officer: true }, summoner: '林岚' },
+    { id: 'virtual', node: 'v-1', mine: { officer: true } },
   ]
   function shownTo(kind: string) {
     const who = { offices: [{ role: 'secretary', node: 'b-top', kind }], me: { name: '林岚', nodePath: [] } }
@@ -188,7 +189,7 @@ describe('Today', () => {
   }
 
   it('leaves the branches’ own meetings to 参与 for an officer above them', () => {
-    expect(shownTo('committee')).toEqual(['held', 'expected', 'summoned', 'virtual'])
+    expect(shownTo('committee')).toEqual(['held', 'expected', 'invited', 'summoned', 'virtual'])
   })
 
   it('keeps the meetings of a branch’s groups for its secretary', () => {

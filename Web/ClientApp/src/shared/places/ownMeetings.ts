@@ -2,16 +2,21 @@ import type { Brief, NowView } from '@/shared/api/wire'
 import { overseesBranches } from './audiences'
 import type { Who } from './page'
 
-/** Above the branches, Today keeps the meetings that an officer takes part in or holds. The others are under 参与. */
+/** Above the branches, a meeting is an officer's own if they take part in it or hold it. The others are under 参与. */
+export const isOwnMeeting = ({ node, summoner, mine }: Brief, who: Who) =>
+  !overseesBranches(who) ||
+  !mine?.officer ||
+  mine.expected ||
+  !!mine.inside ||
+  summoner === who.me?.name ||
+  // Virtual branches and life groups are listed for their own members alone.
+  !node.startsWith('b-') ||
+  who.offices.some((it) => it.node === node) ||
+  !!who.me?.nodePath.some((it) => it.id === node)
+
 export function withoutBranchesBelow(view: NowView, who: Who): NowView {
-  if (!overseesBranches(who)) return view
-  const isOwn = ({ node, summoner, mine }: Brief) =>
-    mine?.expected ||
-    mine?.inside ||
-    summoner === who.me?.name ||
-    // Virtual branches and life groups are listed for their own members alone.
-    !node.startsWith('b-') ||
-    who.offices.some((it) => it.node === node) ||
-    who.me?.nodePath.some((it) => it.id === node)
-  return { ...view, live: view.live.filter(isOwn), planned: view.planned.filter(isOwn) }
+  const isOwn = (it: Brief) => isOwnMeeting(it, who)
+  return overseesBranches(who)
+    ? { ...view, live: view.live.filter(isOwn), planned: view.planned.filter(isOwn) }
+    : view
 }

@@ -6,8 +6,10 @@ import { tellRead } from '@/shared/api/own'
 import { refusalOf } from '@/shared/api/refusal'
 import { serverNow } from '@/shared/live/clock'
 import type { Brief, News, NowView, Refusal } from '@/shared/api/wire'
+import { sitemap } from '@/shared/shell/sitemap'
 import { useLive } from './live'
 import { useOwn } from './own'
+import { useSession } from './session'
 
 /** Phones ring ten seconds after a summons that no visible page has shown; thousands of pages show it in one moment. */
 const SHOWN_MS = { least: 1_000, spread: 7_000 }
@@ -48,6 +50,7 @@ export function place(view: NowView, brief: Brief): NowView {
 export const useNowStore = defineStore('now', () => {
   const live = useLive()
   const own = useOwn()
+  const session = useSession()
   const view = shallowRef<NowView>()
   const refusal = ref<Refusal>()
   const loading = ref(false)
@@ -85,6 +88,7 @@ export const useNowStore = defineStore('now', () => {
   live.connection.on('news', (news) => {
     put(news.gathering)
     const muted = own.muted.has(news.gathering.id) || own.muted.has(news.gathering.node)
+    if (sitemap.value?.isOwnMeeting(news.gathering, session) === false) return
     if (news.kind === 'opened' || news.kind === 'again') summons.value = muted ? undefined : news
     else if (summons.value?.gathering.id === news.gathering.id) summons.value = undefined
   })

@@ -104,7 +104,12 @@ function move(event: KeyboardEvent): void {
           </div>
         </th>
         <td class="now">
-          <NowCell v-if="figuresOf(line)" :figures="figuresOf(line)!" :kind="line.row.kind" />
+          <NowCell
+            v-if="figuresOf(line)"
+            :figures="figuresOf(line)!"
+            :kind="line.row.kind"
+            :is-top="!line.depth"
+          />
         </td>
         <td v-for="(cell, right) in cells[down]" :key="right">
           <MonthCell

@@ -4,8 +4,8 @@ import type { LiveFigures, NodeKind } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { isAboveBranches } from './rows'
 
-/** An organisation at this moment: its seats, or else who is meeting below it, or else who is online. */
-const props = defineProps<{ figures: LiveFigures; kind: NodeKind }>()
+/** An organisation at this moment: its seats, or else who is meeting below it, or else who is online. The top row always says that. */
+const props = defineProps<{ figures: LiveFigures; kind: NodeKind; isTop: boolean }>()
 const { t, count } = useFormat()
 const meeting = computed(
   () => (isAboveBranches(props.kind) && props.figures.meetingBranches) || props.figures.running,
@@ -18,7 +18,7 @@ const meeting = computed(
     <span class="sr-only">{{ t('participation.seated') }}</span>
   </span>
   <span v-else-if="meeting">{{ t('participation.meetingBelow', { n: count(meeting) }) }}</span>
-  <span v-else-if="figures.online" class="quiet">{{
+  <span v-if="figures.online && (isTop || !(figures.seats || meeting))" class="online quiet">{{
     t('participation.online', { n: count(figures.online) })
   }}</span>
 </template>
@@ -26,5 +26,8 @@ const meeting = computed(
 <style scoped>
 .running {
   position: relative;
+}
+.online {
+  display: block;
 }
 </style>

@@ -4,7 +4,7 @@ const words: typeof zh = {
   reached: 'In {month}, {present} of the {expected} people expected came at least once.',
   metOnly: 'One meeting was held in {month}. | {n} meetings were held in {month}.',
   notMet: 'No meeting has ended in {month}.',
-  branchesMet: '{met} of 1 branch met. | {met} of {n} branches met.',
+  branchesMet: '{met} of 1 branch held its own meeting. | {met} of {n} branches held their own meetings.',
   unnamed:
     'One meeting lacks names, and its unnamed people are not counted. | {n} meetings lack names, and their unnamed people are not counted.',
   uncounted:
@@ -15,7 +15,7 @@ const words: typeof zh = {
   seeYear: 'See {year}',
   kinds: 'Kind of meeting',
   filters: {
-    all: 'All meetings',
+    all: 'All kinds',
     required: 'Three meetings and a lesson',
     signedLife: 'Signed organisational life',
   },

@@ -1,8 +1,8 @@
 export default {
   reached: '{month}，应到的 {expected} 人中有 {present} 人至少参加了一次。',
   metOnly: '{month}开了 {n} 次会。',
-  notMet: '{month}还没有已结束的会议。',
-  branchesMet: '{n} 个支部中 {met} 个开了会。',
+  notMet: '{month}没有已结束的会议。',
+  branchesMet: '{n} 个支部中 {met} 个自己开了会。',
   unnamed: '有 {n} 次会议名单不全，没记名的人不在其中。',
   uncounted: '有 {n} 次会议刚结束或刚更正，稍后计入。',
   filtered: '上面一句按全部会议计；表格只计“{kinds}”。',

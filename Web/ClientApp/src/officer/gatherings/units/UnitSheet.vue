@@ -59,7 +59,8 @@ const isDue = (it: UnitPersonView) => offersReminder.value && (it.remindFrom ?? 
 const label = (it: UnitPersonView) => nameOf(it) || t('units.withheld')
 function stateOf(it: UnitPersonView): string {
   if (it.notJoined) return t('units.notJoined')
-  return it.remindedAt ? t('units.remindedAt', { t: clock(it.remindedAt) }) : t('units.notReminded')
+  const state = it.remindedAt ? t('units.remindedAt', { t: clock(it.remindedAt) }) : t('units.notReminded')
+  return it.noChannel ? `${state} · ${t('units.noChannel')}` : state
 }
 
 const { act, fault } = useCommands(load)

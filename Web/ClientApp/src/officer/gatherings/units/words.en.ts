@@ -17,6 +17,7 @@ const words: typeof zh = {
   remindedAt: 'Reminded at {t}',
   notReminded: 'Not reminded yet',
   notJoined: 'Not activated',
+  noChannel: 'has no phone alerts, and may not see it',
   withheld: 'Name withheld',
   excuse: 'Excuse',
   excuseFor: 'Excuse {name}',

@@ -13,6 +13,7 @@ export default {
   remindedAt: '{t} 已提醒',
   notReminded: '还没提醒',
   notJoined: '未激活',
+  noChannel: '没有开通手机提醒，可能收不到',
   withheld: '姓名不公开',
   excuse: '记请假',
   excuseFor: '记请假：{name}',

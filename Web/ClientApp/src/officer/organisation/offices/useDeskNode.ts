@@ -1,6 +1,6 @@
 import { ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { readEnded, readTree } from '@/officer/organisation/tree/api'
+import { readEnded, readPlace, readTree } from '@/officer/organisation/tree/api'
 import { endedName } from '@/officer/organisation/tree/useEnded'
 import { readDeskNodes, type DeskNode } from '@/member/organisation/rights/api'
 import { useReader } from '@/shared/reading/useReader'
@@ -36,6 +36,14 @@ export function useDeskNode(firstKind?: DeskNode['kind'], withEnded = false) {
     if (children?.length) nodes.value = withChildren(nodes.value!, parent!, children)
   }
 
+  /** A link may name an organisation that lies deeper than the list goes. */
+  async function readLinked(listed: DeskNode[]): Promise<DeskNode[]> {
+    const id = route.query.node
+    if (typeof id !== 'string' || listed.some((it) => it.id === id)) return []
+    const place = await readPlace(id).catch(() => undefined)
+    return place?.line.some((step) => listed.some((it) => it.id === step.id)) ? [place.node] : []
+  }
+
   async function readNodes(): Promise<DeskNode[]> {
     const own = await readDeskNodes()
     const [ended, below] = await Promise.all([
@@ -43,10 +51,11 @@ export function useDeskNode(firstKind?: DeskNode['kind'], withEnded = false) {
       Promise.all(own.map((it, at) => (at > 0 && at < UNFOLDED ? childrenOf(it) : []))),
     ])
     for (const it of ended) endedIds.add(it.id)
-    return [
+    const listed = [
       ...own.reduce((known, it, at) => withChildren(known, it, below[at]!), own),
       ...ended.map(({ id, kind, name }) => ({ id, kind, name: endedName(name) })),
     ]
+    return [...listed, ...(await readLinked(listed))]
   }
   const { data: nodes, refusal, load } = useReader(readNodes)
 
