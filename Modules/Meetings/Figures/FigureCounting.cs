@@ -25,9 +25,12 @@ public sealed class FigureCounting(
             RetriesWithin = BadItems.RetriedWithin,
         };
 
-    /// <summary>Selects the ids of the gatherings whose stored figures may be out of date.</summary>
+    /// <summary>
+    /// Selects the ids of the gatherings whose stored figures may be out of date, some more than once. For a plain
+    /// <c>union</c>, SQLite would read all gatherings in the order of their ids.
+    /// </summary>
     internal static Sql Due =>
-        $"select id from gathering where {IsDue} union select gathering from turnout_due where gathering is not null";
+        $"select id from gathering where {IsDue} union all select gathering from turnout_due where gathering is not null";
 
     private static Sql IsDue => $"expected_count is null and state not in ('Planned', 'Open')";
 

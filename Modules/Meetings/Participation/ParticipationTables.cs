@@ -145,7 +145,7 @@ public sealed class ParticipationTables(HubDatabase database, HubCalendar calend
     private Task<int> CountUncounted(NodeRow node, Period year, CancellationToken cancellation) =>
         database.First<int>(
             $"""
-            select count(*) from ({FigureCounting.Due}) due cross join gathering g cross join node n
+            select count(distinct g.id) from ({FigureCounting.Due}) due cross join gathering g cross join node n
             where g.id = due.id and n.id = g.node and {FigureQueries.IsHeld}
                 and g.opened_at >= {year.Begins(calendar)} and g.opened_at < {year.Ends(calendar)}
                 and (({Stretch.FromString(node.Path).Holds}) or n.id in {NodePaths.Upwards(node.Path)})
