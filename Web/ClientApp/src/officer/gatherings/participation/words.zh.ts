@@ -52,7 +52,7 @@ export default {
   roundEnds: '{at} 截止',
   promises: '答应的事',
   noPromises: '没有在办的事。会上答应的事会列在这里。',
-  promiseCounts: '已办结 {done} 件，在办 {running} 件，逾期 {late} 件',
+  promiseCounts: '已办结\u00a0{done}\u00a0件，在办\u00a0{running}\u00a0件，逾期\u00a0{late}\u00a0件',
   doneIn: '办结数按 {year} 年计。',
   declined: '另有 {n} 件没能办成。',
   promiseOf: '{name}答应的一件事',
