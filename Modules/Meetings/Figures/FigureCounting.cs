@@ -42,22 +42,32 @@ public sealed class FigureCounting(
     /// sets no meeting aside, because the caller relies on complete figures.
     /// </summary>
     /// <exception cref="DatabaseUnavailableException">Something is due, and the database takes no writes.</exception>
-    public async Task CatchUp(Stretch stretch, CancellationToken cancellation)
+    public Task CatchUp(Stretch stretch, CancellationToken cancellation) =>
+        CatchUpWith($"({stretch.Holds}) or n.id in {NodePaths.Upwards(stretch.From)}", cancellation);
+
+    /// <summary>Does what <see cref="CatchUp"/> does, for the stored figures of one member.</summary>
+    public Task CatchUpMember(string member, CancellationToken cancellation) =>
+        CatchUpWith(
+            $"(select 1 from roster_line l where l.gathering = held.id and l.member = {member}) is not null",
+            cancellation
+        );
+
+    public void Dispose() => _turn.Dispose();
+
+    /// <param name="isNeeded">A condition on the gathering <c>held</c> and its host <c>n</c>. Only the others can wait.</param>
+    private async Task CatchUpWith(Sql isNeeded, CancellationToken cancellation)
     {
         if (await CountDue(Concerns, bad: null, cancellation) is { } refusal)
         {
             throw new DatabaseUnavailableException($"The figures of past meetings cannot be stored: {refusal.Rule}");
         }
 
-        // Only a meeting that another part of the tree has held can wait.
         Sql Concerns(Sql subject) =>
             $"""
-                (select 1 from gathering held join node n on n.id = held.node where held.id = {subject}
-                    and not (({stretch.Holds}) or n.id in {NodePaths.Upwards(stretch.From)})) is null
+                (select 1 from gathering held join node n on n.id = held.node
+                    where held.id = {subject} and not ({isNeeded})) is null
                 """;
     }
-
-    public void Dispose() => _turn.Dispose();
 
     /// <param name="isWanted">Builds a condition on the id of a gathering or a member.</param>
     private async Task<Refusal?> CountDue(Func<Sql, Sql> isWanted, BadItems? bad, CancellationToken cancellation)

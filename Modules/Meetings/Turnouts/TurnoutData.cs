@@ -1,6 +1,6 @@
 namespace Modules.Meetings;
 
-internal sealed class TurnoutData : IFeature, IPersonalData
+internal sealed class TurnoutData(FigureCounting counting) : IFeature, IPersonalData
 {
     public IEnumerable<MyDataPart> Parts =>
         [
@@ -14,4 +14,6 @@ internal sealed class TurnoutData : IFeature, IPersonalData
                 """
             ),
         ];
+
+    public Task Flush(string member) => counting.CatchUpMember(member, CancellationToken.None);
 }

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
 using Grains.Gatherings;
@@ -148,6 +149,21 @@ public sealed class ParticipationPageTests(HubServer hub) : IClassFixture<HubSer
         Assert.All(["迟到问题", .. Everybody.SelectMany(static it => new[] { it.Id, it.Name })], word =>
             Assert.DoesNotContain(word, all, StringComparison.Ordinal)
         );
+    }
+
+    [Fact]
+    public async Task A_members_own_data_has_a_meeting_that_no_job_has_counted_yet()
+    {
+        await hub.HoldAsync(_top, "lesson", "安全", _top, _tenth.Member);
+        using var member = await hub.CallAsync(_tenth.Member);
+
+        using var zip = new ZipArchive(
+            new MemoryStream((await member.GetAsync("/api/me/data.zip")).Expect(HttpStatusCode.OK).Bytes)
+        );
+
+        using var data = await JsonDocument.ParseAsync(await zip.GetEntry("my-data.json")!.OpenAsync());
+        var month = Assert.Single(data.RootElement.GetProperty("monthlyAttendance").EnumerateArray());
+        Assert.Equal([1, 1], Numbers(month, "meetings_expected", "meetings_attended"));
     }
 
     [Fact]
