@@ -3,7 +3,7 @@ using Grains.Branches;
 namespace Modules.Meetings;
 
 /// <summary>Reads organisations by months from the stored sums. It reads no meeting, so a year costs the same at any age.</summary>
-internal sealed class ParticipationTables(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class ParticipationTables(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>The page unfolds a further level only while it stays within this many rows.</summary>
     private const int MaxUnfoldedRows = 160;
@@ -145,7 +145,7 @@ internal sealed class ParticipationTables(HubDatabase database, HubCalendar cale
     private Task<int> CountUncounted(NodeRow node, Period year, CancellationToken cancellation) =>
         database.First<int>(
             $"""
-            select count(*) from ({FigureCounting.Due}) due cross join gathering g cross join node n
+            select count(distinct g.id) from ({FigureCounting.Due}) due cross join gathering g cross join node n
             where g.id = due.id and n.id = g.node and {FigureQueries.IsHeld}
                 and g.opened_at >= {year.Begins(calendar)} and g.opened_at < {year.Ends(calendar)}
                 and (({Stretch.FromString(node.Path).Holds}) or n.id in {NodePaths.Upwards(node.Path)})

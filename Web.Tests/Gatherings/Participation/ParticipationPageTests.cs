@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
 using Grains.Gatherings;
@@ -151,6 +152,21 @@ public sealed class ParticipationPageTests(HubServer hub) : IClassFixture<HubSer
     }
 
     [Fact]
+    public async Task A_members_own_data_has_a_meeting_that_no_job_has_counted_yet()
+    {
+        await hub.HoldAsync(_top, "lesson", "安全", _top, _tenth.Member);
+        using var member = await hub.CallAsync(_tenth.Member);
+
+        using var zip = new ZipArchive(
+            new MemoryStream((await member.GetAsync("/api/me/data.zip")).Expect(HttpStatusCode.OK).Bytes)
+        );
+
+        using var data = await JsonDocument.ParseAsync(await zip.GetEntry("my-data.json")!.OpenAsync());
+        var month = Assert.Single(data.RootElement.GetProperty("monthlyAttendance").EnumerateArray());
+        Assert.Equal([1, 1], Numbers(month, "meetings_expected", "meetings_attended"));
+    }
+
+    [Fact]
     public async Task Rows_keep_the_order_of_the_tree_whatever_their_rates()
     {
         await hub.HoldAsync(_top, "lesson", "安全", _top, _tenth.Secretary, _tenth.Member);
@@ -254,6 +270,40 @@ public sealed class ParticipationPageTests(HubServer hub) : IClassFixture<HubSer
         await CountAsync();
 
         await page.HearAsync("figuresChangedAt");
+    }
+
+    [Fact]
+    public async Task An_open_page_is_told_when_a_branch_is_merged()
+    {
+        await using var page = await Live.Subscriber.ConnectAsync(hub, _top, hub.Origin);
+        await page.DoAsync("WatchParticipation", _top.Node, true);
+
+        await hub.DoAsync(
+            _top,
+            $"/api/org/nodes/{_tenth.Member.Node}/merge",
+            new { requestId = Moves.Request(), into = _second.Member.Node }
+        );
+
+        await page.HearAsync("figuresChangedAt");
+    }
+
+    [Fact]
+    public async Task The_page_links_to_the_record_of_a_life_meeting_only_for_the_branch_that_held_it()
+    {
+        await hub.HoldAsync(_tenth.Secretary, "flash", "排班", _tenth.Secretary);
+        await hub.HoldAsync(_tenth.Secretary, "organisationalLife", "对照检查迟到问题", _tenth.Secretary);
+        await CountAsync();
+
+        Assert.Equal(["flash"], await LinkedAsync(_top));
+        Assert.Equal(["flash", "organisationalLife"], await LinkedAsync(_tenth.Secretary));
+
+        async Task<IEnumerable<string>> LinkedAsync(Person reader) =>
+            (await hub.ReadAsync(reader, $"/api/nodes/{_tenth.Member.Node}/participation/meetings?month={Month.Id}"))
+                .GetProperty("meetings")
+                .EnumerateArray()
+                .Where(static it => it.GetProperty("mayOpen").GetBoolean())
+                .Select(static it => it.Text("type"))
+                .Order(StringComparer.Ordinal);
     }
 
     [Theory]
