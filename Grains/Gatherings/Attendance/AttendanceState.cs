@@ -270,9 +270,9 @@ public sealed class AttendanceState(bool inLifeGroup = false)
     public void MarkChanged(string member) => _changed.Add(member);
 
     /// <summary>Records that a person was reminded to come.</summary>
-    public void Remind(Attendee who, DateTimeOffset at, string? by = null)
+    public void Remind(Attendee who, DateTimeOffset at, string? actor = null)
     {
-        (who.RemindedAt, who.RemindedBy) = (at, by);
+        (who.RemindedAt, who.RemindedBy) = (at, actor);
         MarkChanged(who.Member);
         Seats?.Revise(who);
     }
