@@ -46,11 +46,11 @@ public sealed class FigureCounting(
         CatchUpWith($"({stretch.Holds}) or n.id in {NodePaths.Upwards(stretch.From)}", cancellation);
 
     /// <summary>Does what <see cref="CatchUp"/> does, for the stored figures of one member.</summary>
-    public Task CatchUpMember(string member, CancellationToken cancellation) =>
-        CatchUpWith(
-            $"(select 1 from roster_line l where l.gathering = held.id and l.member = {member}) is not null",
-            cancellation
-        );
+    public Task CatchUpMember(string member, CancellationToken cancellation)
+    {
+        Sql line = $"select 1 from roster_line l where l.gathering = held.id and l.member = {member}";
+        return CatchUpWith($"({line}) is not null", cancellation);
+    }
 
     public void Dispose() => _turn.Dispose();
 
