@@ -44,7 +44,6 @@ public sealed class TileStoryTests(SmallHub hub) : IClassFixture<SmallHub>
         await chair.ReturnAsync((session.Chair.Number, Person.Password));
         await chair.Page.GotoAsync($"/console/{session.Id}");
         await chair.At("console-arriving").WaitForAsync();
-        await chair.At("console-part-units").WaitForAsync();
         await Expect(chair.At("console-again").Or(chair.At("roster-remind"))).ToHaveCountAsync(0);
         foreach (var person in crowd.Where(static (_, n) => n % 4 > 0))
         {

@@ -50,11 +50,9 @@ watch(
   (is) => is && router.replace(`/minutes/${props.id}`),
 )
 const split = computed(() => room.proceedings.value.split)
-/** With a crowd, many branches or a round, what people say gets the width, and the controls take turns behind tabs. */
+/** With a crowd or a round, what people say gets the width, and the controls take turns behind tabs. */
 const isTabbed = computed(
-  () =>
-    live.value &&
-    (hasBranches.value || (counts.value?.present ?? 0) > MAX_SEATS || !!room.proceedings.value.round),
+  () => live.value && ((counts.value?.present ?? 0) > MAX_SEATS || !!room.proceedings.value.round),
 )
 /** Fewer people who write a lot get the width too, but no control folds away under the chair's hands. */
 const isBusy = computed(() => live.value && room.hasViews.value && !isTabbed.value)
