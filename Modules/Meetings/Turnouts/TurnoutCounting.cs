@@ -20,7 +20,7 @@ public sealed class TurnoutCounting(
 
     private readonly MeetingCounter _counter = new(database, units, calendar);
 
-    /// <summary>Counts some of what is due, the latest first, in one commit.</summary>
+    /// <summary>Counts a batch of the pending changes, the latest first, in one commit.</summary>
     /// <param name="source"><c>turnout_due</c> with a condition.</param>
     /// <param name="bad">Sets aside what cannot be counted. Without it, the fault is thrown.</param>
     internal async Task<Refusal?> CountSome(Sql source, BadItems? bad, CancellationToken cancellation)
