@@ -38,8 +38,9 @@ public static class Tools
         return Path.GetDirectoryName(File.ResolveLinkTarget(initdb, returnFinalTarget: true)?.FullName ?? initdb)!;
     }
 
-    // Plain ./hub test does the same on every machine, whatever is installed.
-    private static string? Find(string[] names) =>
+    /// <summary>The same as <see cref="Require"/>, but null if none is installed.</summary>
+    /// <remarks>Plain <c>./hub test</c> finds none, so that it does the same on every machine.</remarks>
+    public static string? Find(string[] names) =>
         Environment.GetEnvironmentVariable("HUB_TEST_TOOLS") == "none"
             ? null
             : (

@@ -1,3 +1,4 @@
+using Platform.Core;
 using Platform.Storage;
 
 namespace Bench.Noon;
@@ -17,7 +18,9 @@ internal sealed class Canteen(
 {
     private static readonly TimeSpan Morning = TimeSpan.FromSeconds(30);
 
-    private static Sql InParty => $"category in ('Full', 'Probationary', 'Disciplined')";
+    /// <summary>Whoever has left has nothing to read and no chat.</summary>
+    private static Sql InParty =>
+        $"category in ('Full', 'Probationary', 'Disciplined') and node <> {OutsideTree.NoBranch}";
 
     public static async Task<Canteen> SetAsync(HubDatabase database, int members, CancellationToken cancellation)
     {

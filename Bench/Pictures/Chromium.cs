@@ -14,7 +14,9 @@ internal static class Chromium
 
     /// <summary>The headless shell asks for no manifest and opens no spare connection, as a person's browser does.</summary>
     public static string RequireFull() =>
-        Environment.GetEnvironmentVariable("HUB_CHROMIUM") ?? Tools.Require("chromium");
+        Environment.GetEnvironmentVariable("HUB_CHROMIUM")
+        ?? Tools.Find(["chromium"])
+        ?? throw new MissingToolException("the full Chromium", " Install Debian's package chromium.");
 
     /// <summary>A name of this machine in <see cref="SpeakingAsync"/>.</summary>
     public const string PlainHost = "hub.test";
