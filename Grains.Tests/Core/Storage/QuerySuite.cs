@@ -200,6 +200,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal((5, 3, 1, 1), (counts.Expected, counts.Present, counts.Excused, counts.Absent));
         Assert.Equal((7L, GatheringState.Closed), (summary.Head, summary.Terms.State));
         Assert.Equal([_gathering], Ids(await query.ListForMember(_people["乙"].Id, GatheringScope.Recent)));
+        Assert.Empty(await query.ListForMember(_people["乙"].Id, GatheringScope.Recent, before: _gathering));
         Assert.Empty(await query.ListForMember(_people["庚"].Id, GatheringScope.Recent));
         Assert.Equal([_gathering], Ids(await query.ListInSubtree(_committee.Path, GatheringScope.Recent)));
         Assert.Empty(await query.ListInSubtree(_branch.Path, GatheringScope.Recent));

@@ -33,8 +33,13 @@ public sealed class PastWorkTests(MeteredSqliteGrains hub) : IClassFixture<Meter
         Assert.InRange(old.Timeline, 1, young.Timeline * 1.1);
         Assert.InRange(old.Committee, 1, young.Committee * 1.1);
         Assert.InRange(old.Branch, 1, young.Branch * 1.1);
+        Assert.InRange(old.Pending, 1, young.Pending * 1.1);
         // A member's list sorts their own meetings, and reads nobody else's line.
         Assert.InRange(old.Member - young.Member, 0, 450 * MaxStepsOfOwnMeeting);
+
+        await hub.Database.Execute($"update gathering set state = 'Cancelled' where id = 'g-679'");
+        var page = await Gatherings.ListForMember("m-1", GatheringScope.Recent, 3, before: "g-681");
+        Assert.Equal(["g-680", "g-678", "g-677"], page.Select(static it => it.Info.Id));
     }
 
     [Fact]
@@ -79,7 +84,7 @@ public sealed class PastWorkTests(MeteredSqliteGrains hub) : IClassFixture<Meter
         }
     }
 
-    private async Task<(long Rights, long Timeline, long Committee, long Branch, long Member)> WorkAsync(
+    private async Task<(long Rights, long Timeline, long Committee, long Branch, long Member, long Pending)> WorkAsync(
         RosterNode committee,
         RosterNode branch
     ) =>
@@ -90,7 +95,10 @@ public sealed class PastWorkTests(MeteredSqliteGrains hub) : IClassFixture<Meter
                 ShowAsync(Gatherings.ListInSubtree(committee.Path, GatheringScope.Recent, Page))
             ),
             await hub.StepsAsync(() => ShowAsync(Gatherings.ListInSubtree(branch.Path, GatheringScope.Recent, Page))),
-            await hub.StepsAsync(() => ShowAsync(Gatherings.ListForMember("m-1", GatheringScope.Recent, Page)))
+            await hub.StepsAsync(() => ShowAsync(Gatherings.ListForMember("m-1", GatheringScope.Recent, Page))),
+            await hub.StepsAsync(() =>
+                hub.Services.GetRequiredService<IGatheringStore>().Pending(hub.Clock.Now(), default)
+            )
         );
 
     private async Task ShowAsync(Task<IReadOnlyList<GatheringSummary>> list)

@@ -276,13 +276,14 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
             : null;
 
     /// <summary>The member's chats, smallest first.</summary>
+    /// <remarks>The condition on the kind always holds. It makes SQLite count in <c>membership_running</c> alone.</remarks>
     public async Task<IReadOnlyList<OwnChat>> GetOwnChats(string member, CancellationToken cancellation) =>
         await database.Query<OwnChat>(
             $"""
             select c.id as node, c.name, c.kind, min(coalesce(s.resumes, s.since)) as since, coalesce(
                 (select v.members from virtual_branch v where v.node = c.id),
                 (select count(distinct x.member) from node g join membership x on x.node = g.id and x.until is null
-                    where g.id = c.id or g.parent = c.id)) as people,
+                    where (g.id = c.id or g.parent = c.id) and x.kind >= '')) as people,
                 coalesce((select t.head from chat t where t.id = {RoomId.OfChat("")} || c.id), 0) as head
             from membership s join node n on n.id = s.node
                 join node c on (c.id = n.id or (c.id = n.parent and n.kind = 'Group'))

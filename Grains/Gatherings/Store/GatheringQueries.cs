@@ -61,12 +61,16 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         CancellationToken cancellation = default
     )
     {
-        // A past gathering has a frozen roster, so the member's roster lines find it directly. Only ids are sorted.
+        // A past gathering has a frozen roster, so the member's roster lines find it directly. Only ids are sorted. With
+        // "between", SQLite reads the times from the narrow index gathering_when. With "=", it reads each whole row.
         Sql own = $"""
-            g.id in (select g.id from gathering g
-                where g.id in (select r.gathering from roster_line r where r.member = {member}
-                        union all select id from gathering where recorder = {member})
-                    and {IsOver} {After(before)} order by g.opens_at desc, g.id limit {Paging.Clamp(count)})
+            g.id in (select own.id
+                from (select r.gathering as id from roster_line r where r.member = {member}
+                    union all select id from gathering where recorder = {member} and not exists (
+                        select 1 from roster_line r where r.gathering = gathering.id and r.member = {member})) own
+                order by (select g.opens_at from gathering g
+                    where g.id between own.id and own.id and {IsOver} {After(before)}) desc nulls last, own.id
+                limit {Paging.Clamp(count)})
             """;
         return List(scope, scope == GatheringScope.Recent ? own : Covers(member), before, count, cancellation);
     }

@@ -312,16 +312,18 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
         );
 
     // These gatherings need a tick. The range from "g-" to "g." selects the ids that begin with "g-", which are those
-    // of gatherings.
+    // of gatherings. For a plain union, SQLite would read all gatherings in the order of their ids.
     public Task<IReadOnlyList<string>> Pending(DateTimeOffset now, CancellationToken cancellation) =>
         database.Query<string>(
             $"""
-            select id from gathering where state = 'Open'
-                or (state = 'Planned' and opens_at <= {now})
-            union
-            select id from gathering where due_at <= {now}
-            union
-            select gathering from award_due where at < {now - DueGrace} and gathering >= {"g-"} and gathering < {"g."}
+            select distinct id from (
+                select id from gathering where state = 'Open' or (state = 'Planned' and opens_at <= {now})
+                union all
+                select id from gathering where due_at <= {now}
+                union all
+                select gathering from award_due
+                where at < {now - DueGrace} and gathering >= {"g-"} and gathering < {"g."}) due
+            order by id
             """,
             cancellation
         );
