@@ -572,6 +572,11 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var (reader, other) = (await _scene.MemberAsync(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
         var id = await _scene.PublishAsync(_scene.Branch, "党费比例");
         Assert.Null(await Readers.Read(reader, id, new ReadItem(1, 1_000)));
+        var earlyReader = await _scene.MemberAsync(_scene.Branch);
+        Assert.Null(await Readers.Read(earlyReader, id, new ReadItem(1, 1_000)));
+        await hub.Database.Execute(
+            $"update study_opened set at = {hub.Clock.Now().AddDays(-100)} where member = {earlyReader.Member}"
+        );
         var writer = _scene.Writer(_scene.Branch);
         Assert.Null(
             (
@@ -607,6 +612,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             (await Readers.Item(other, id))!.Text is { } text ? (text.Version, text.Reason) : default
         );
         Assert.Equal([id], (await Readers.Week(reader, null)).Corrected.Select(static it => it.Id));
+        Assert.Equal([id], (await Readers.Week(earlyReader, null)).Corrected.Select(static it => it.Id));
         Assert.Empty((await Readers.Week(other, null)).Corrected);
         Assert.Null(await Readers.Read(reader, id, new ReadItem(2, 0)));
         Assert.Empty((await Readers.Week(reader, null)).Corrected);

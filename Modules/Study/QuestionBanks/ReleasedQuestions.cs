@@ -37,9 +37,8 @@ internal sealed class ReleasedQuestions : IRoutes
         ];
         var rows = await database.Query<(string Item, string Body)>(
             $"""
-            select item, body from quiz_question
-            where item in {items} and (item in {overseen}
-                or id in (select question from quiz_answer where member = {acting.Actor.Member} and choice is not null))
+            select item, body from quiz_question q
+            where item in {items} and (item in {overseen} or {QuizSheets.IsAnsweredBy(acting.Actor.Member)})
             order by id
             """,
             cancellation

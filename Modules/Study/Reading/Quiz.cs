@@ -256,8 +256,7 @@ internal sealed class Quiz(
     {
         var questions = await database.Query<(string Id, string Item, bool Seen)>(
             $"""
-            select q.id, q.item, case when q.id in (select a.question from quiz_answer a
-                where a.member = {actor.Member} and a.choice is not null) then 1 else 0 end as seen
+            select q.id, q.item, case when {QuizSheets.IsAnsweredBy(actor.Member)} then 1 else 0 end as seen
             from quiz_question q
             where q.item in {recent} and not (q.id in {requested}) and not exists (select 1 from quiz_mistake m
                 where m.member = {actor.Member} and m.question = q.id)

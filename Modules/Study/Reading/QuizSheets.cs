@@ -112,6 +112,10 @@ internal sealed class QuizSheets(HubDatabase database, HubCalendar calendar, Tim
 
     internal Task<QuizSheet> Get(string member, DateOnly day) => _reads.OfAsync(member, day);
 
+    /// <summary>An SQL condition: the member has answered the question <c>q</c> on some day.</summary>
+    internal static Sql IsAnsweredBy(string member) =>
+        $"exists (select 1 from quiz_answer a where a.question = q.id and a.member = {member} and a.choice is not null)";
+
     private static async Task<Func<string, QuizSheet>> Read(
         HubDatabase database,
         string[] members,

@@ -350,6 +350,7 @@ public sealed partial class Readership(
 
     private async Task<OwnStudy> Own(Actor actor, CancellationToken cancellation)
     {
+        // With "between", SQLite asks the narrow index study_item_corrected. With "=", it reads each item's whole row.
         var rows = await database.Query<OwnRow>(
             $"""
             select kind, value as item, 0 as version, 0 as now, 0 as place, 0 as at from study_choice
@@ -357,10 +358,10 @@ public sealed partial class Readership(
             union all
             select 'Reminder', '', 0, 0, minute, 0 from reading_reminder where member = {actor.Member}
             union all
-            select 'Opened', o.item, o.version, i.version, o.place, o.at from study_opened o
-                join study_item i on i.id = o.item
-            where o.member = {actor.Member} and i.withdrawn_at is null
-                and (o.at > {clock.GetUtcNow() - Remembered} or i.version > o.version)
+            select 'Opened', o.item, o.version, i.version, o.place, o.at from study_opened o cross join study_item i
+            where o.member = {actor.Member} and i.id = o.item and i.withdrawn_at is null
+                and (o.at > {clock.GetUtcNow() - Remembered} or exists (select 1 from study_item c
+                    where c.id between o.item and o.item and c.version > 1 and c.version > o.version))
             """,
             cancellation
         );
