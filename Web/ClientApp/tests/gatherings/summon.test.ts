@@ -1,6 +1,6 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { createPinia } from 'pinia'
-import { afterEach, beforeAll, expect, it, vi } from 'vitest'
+import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import '@/officer'
 import Summon from '@/officer/gatherings/summon/Summon.vue'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
@@ -92,6 +92,16 @@ it('lets the kind decide the scope, the agenda and what a vote needs, and says w
   expect(it.find('[data-testid=summon-expected]').text()).toContain('王富')
   expect(it.find('[data-testid=summon-gate]').text()).toBe('表决需 7 人到会、7 票赞成')
   expect(it.find('[data-testid=summon-not-offered]').text()).toContain('委员不足 3 人')
+})
+
+it('offers the usual agenda in the language of the page', async () => {
+  await useLocale('en')
+  onTestFinished(() => useLocale('zh'))
+  const { it } = await page(5, 60)
+  await it.find('[data-testid=summon-kind-branchMeeting]').setValue(true)
+  await flushPromises()
+  const titles = it.findAll<HTMLInputElement>('[data-testid=agenda-title]').map((it) => it.element.value)
+  expect(titles).toEqual(['Attendance', 'Vote'])
 })
 
 it('offers this level alone only where it leaves somebody out and calls somebody', async () => {

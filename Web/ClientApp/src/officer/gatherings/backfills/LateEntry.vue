@@ -4,6 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import type { Fields } from '@/member/gatherings/record/fields'
 import RecordAttendance from '@/member/gatherings/record/RecordAttendance.vue'
 import RecordSheet from '@/member/gatherings/record/RecordSheet.vue'
+import { readOffer } from '@/officer/gatherings/summon/usualAgenda'
 import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
 import { get, post } from '@/shared/api/http'
 import { RefusedError } from '@/shared/api/refusal'
@@ -52,11 +53,9 @@ const sheet: Fields = {
   textOf: (key) => texts.get(key) ?? (key.startsWith('mark/') ? 'Present' : ''),
   type: (key, text) => void texts.set(key, text),
 }
-const offer = useReader(
-  async () =>
-    node.value ? (await get('/api/nodes/{id}/meeting-kinds', { id: node.value, backfill: true })).kinds : [],
-  { key: () => node.value },
-)
+const offer = useReader(async () => (node.value ? (await readOffer(node.value, true)).kinds : []), {
+  key: () => node.value,
+})
 // The people expected are those of that day.
 const preview = useReader(
   async () => {

@@ -3,6 +3,7 @@ import { get } from '@/shared/api/http'
 import type { MeetingOffer } from '@/shared/api/schema'
 import type { GatheringType } from '@/shared/api/wire'
 import { useReader } from '@/shared/reading/useReader'
+import { readOffer } from './usualAgenda'
 
 export type SummonScope = ReturnType<ReturnType<typeof useOffer>['scope']>
 
@@ -14,7 +15,7 @@ export function useOffer(
   activists: Ref<boolean>,
   ticked: Ref<string[]>,
 ) {
-  const kinds = useReader(() => get('/api/nodes/{id}/meeting-kinds', { id: node.value }), {
+  const kinds = useReader(() => readOffer(node.value), {
     key: () => node.value,
     when: () => node.value,
   })

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
+import { inPageLanguage } from '@/officer/gatherings/summon/usualAgenda'
 import { summon } from '@/shared/api/gatherings'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
@@ -26,7 +27,7 @@ watch(data, (it) => {
 async function send() {
   const { start, ...rest } = form.value
   const { node, type, agenda } = data.value!
-  const items = withLesson.value ? [...agenda, { title: '党课' }] : agenda
+  const items = inPageLanguage(withLesson.value ? [...agenda, { title: '党课' }] : agenda)
   const forYear = ['life', 'debrief'].includes(props.duty) ? Number(start.slice(0, 4)) : undefined
   await summon({ ...rest, forYear, node, type, agenda: items, subtree: true, opensAt: fromField(start) })
   emit('planned')
