@@ -18,7 +18,8 @@ logged() { # name, command…
     set -- python3 "$root/.ci/timed.py" "$results/$name.time" "$@"
   fi
   touch "$work/$name.running"
-  "$@" >"$work/$name.log" 2>&1 || status=$?
+  # Hub starts converters at this priority. Beside suites with a higher one they would get next to no processor time.
+  nice -n 10 "$@" >"$work/$name.log" 2>&1 || status=$?
   rm "$work/$name.running"
   took="$((SECONDS - from)) s"
   if [[ -s $results/$name.time ]]; then
