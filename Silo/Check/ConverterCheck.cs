@@ -20,6 +20,7 @@ internal static class ConverterCheck
     public static async IAsyncEnumerable<Finding> RunAsync(
         string data,
         string libreOffice,
+        TimeProvider clock,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
@@ -39,7 +40,7 @@ internal static class ConverterCheck
             var options = Options.Create(new UploadOptions { LibreOffice = libreOffice });
             using var office = new OfficeConverter(options, log);
             using var slides = new SlideProbe(spool, office, log);
-            using var media = new MediaConverter(spool, options, TimeProvider.System, log);
+            using var media = new MediaConverter(spool, options, clock, log);
             (Bilingual Subject, Func<CancellationToken, Task<Finding>> Run)[] trials =
             [
                 (Converters, async limit => Confinement(await slides.ConfinementAsync(limit))),
@@ -50,7 +51,7 @@ internal static class ConverterCheck
             foreach (var (subject, run) in trials)
             {
                 log.Last = null;
-                var finding = await InTimeAsync(subject, run, cancellation);
+                var finding = await InTimeAsync(subject, run, clock, cancellation);
                 yield return finding.Verdict == Verdict.Ok || log.Last is null
                     ? finding
                     : finding with
@@ -228,11 +229,12 @@ internal static class ConverterCheck
     private static async Task<Finding> InTimeAsync(
         Bilingual subject,
         Func<CancellationToken, Task<Finding>> trial,
+        TimeProvider clock,
         CancellationToken cancellation
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(MaxTime);
+        using var timeout = new CancellationTokenSource(MaxTime, clock);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
         try
         {
             return await trial(limit.Token);

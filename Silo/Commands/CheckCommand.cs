@@ -32,7 +32,9 @@ internal static class CheckCommand
             (settings, parsed, cancellation) =>
                 Finding.ReportAsync(
                     FindAsync(settings, settings.Clock, cancellation)
-                        .Concat(ConverterCheck.RunAsync(settings.Data, LibreOffice(settings), cancellation)),
+                        .Concat(
+                            ConverterCheck.RunAsync(settings.Data, LibreOffice(settings), settings.Clock, cancellation)
+                        ),
                     settings.Output,
                     chinese: parsed.GetValue(language) != English
                 )

@@ -7,10 +7,13 @@ namespace Modules.Meetings;
 /// Draws each photo and scan of a record once, at the size of a printed page. A process draws one photo and one PDF at a
 /// time, so that a slow PDF holds up no download of photos.
 /// </summary>
-public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spool, ILogger<PrintMaker> log)
-    : IWebFeature,
-        IJob,
-        IDisposable
+public sealed class PrintMaker(
+    RecordPrints prints,
+    MediaStore media,
+    Spool spool,
+    TimeProvider clock,
+    ILogger<PrintMaker> log
+) : IWebFeature, IJob, IDisposable
 {
     private static readonly TimeSpan MaxScanTime = TimeSpan.FromMinutes(1);
     private static readonly RecordPrint Missing = new([], 0, PrintFault.Missing);
@@ -114,8 +117,8 @@ public sealed class PrintMaker(RecordPrints prints, MediaStore media, Spool spoo
                 await content.CopyToAsync(input, cancellation);
             }
 
-            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-            deadline.CancelAfter(MaxScanTime);
+            using var timeout = new CancellationTokenSource(MaxScanTime, clock);
+            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
             try
             {
                 await _drawer.ExitCodeAsync(folder, ScanDrawer.Argument, deadline.Token);

@@ -9,9 +9,12 @@ namespace Modules.Study;
 /// Converts any file that an item takes. DOC and RTF become DOCX in LibreOffice, and a child process reads a PDF; the rest is
 /// <see cref="TextImport"/>'s. Throws <see cref="ImportRefusedException"/> for a file that it cannot read.
 /// </summary>
-internal sealed class DocumentConverter(OfficeConverter office, Spool spools, ILogger<DocumentConverter> log)
-    : IWebFeature,
-        IDisposable
+internal sealed class DocumentConverter(
+    OfficeConverter office,
+    Spool spools,
+    TimeProvider clock,
+    ILogger<DocumentConverter> log
+) : IWebFeature, IDisposable
 {
     private static readonly TimeSpan MaxReadingTime = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxToolTime = TimeSpan.FromMinutes(2);
@@ -58,9 +61,9 @@ internal sealed class DocumentConverter(OfficeConverter office, Spool spools, IL
         }
     }
 
-    private static async Task<ProseWriter> ReadAsync(byte[] file, string? name)
+    private async Task<ProseWriter> ReadAsync(byte[] file, string? name)
     {
-        using var limit = new CancellationTokenSource(MaxReadingTime);
+        using var limit = new CancellationTokenSource(MaxReadingTime, clock);
         return await HeavyWork.Compute(() => TextImport.Read(file, name, limit.Token));
     }
 
@@ -104,8 +107,8 @@ internal sealed class DocumentConverter(OfficeConverter office, Spool spools, IL
         CancellationToken cancellation
     )
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(MaxToolTime);
+        using var timeout = new CancellationTokenSource(MaxToolTime, clock);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timeout.Token);
         var folder = spools.CreateFolder();
         try
         {

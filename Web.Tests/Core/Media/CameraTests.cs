@@ -225,14 +225,4 @@ public sealed class CameraTests(HubServer hub) : IClassFixture<HubServer>
         var id = upload.Expect(HttpStatusCode.Created).Json.GetProperty("media");
         return (await other.GetAsync($"/api/media/{id}{size}")).Expect(HttpStatusCode.OK);
     }
-
-    /// <summary>Every timer is due as it is set.</summary>
-    private sealed class TimeIsUp : TimeProvider
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            callback(state);
-            return base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, period);
-        }
-    }
 }

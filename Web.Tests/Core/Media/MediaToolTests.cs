@@ -97,7 +97,7 @@ public sealed class MediaToolTests : IDisposable
         Tools.Require("ffmpeg");
         var data = Directory.CreateDirectory(_folder["党建 数据"]);
 
-        var findings = await ConverterCheck.RunAsync(data.FullName, "", default).ToArrayAsync();
+        var findings = await ConverterCheck.RunAsync(data.FullName, "", new FakeClock(), default).ToArrayAsync();
 
         Assert.Equal(
             [
@@ -108,6 +108,18 @@ public sealed class MediaToolTests : IDisposable
             findings.Skip(1).Select(static it => it.State.En)
         );
         Assert.Empty(data.GetFileSystemInfos());
+    }
+
+    [Fact]
+    public async Task Check_gives_up_on_a_sample_when_its_time_is_up_and_leaves_nothing_behind()
+    {
+        var findings = await ConverterCheck.RunAsync(_folder.Path, "", new TimeIsUp(), default).ToArrayAsync();
+
+        Assert.Equal(
+            (Verdict.Warn, "a sample was not converted within 2 minutes"),
+            (findings[1].Verdict, findings[1].State.En)
+        );
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
     }
 
     [Fact]
