@@ -2,7 +2,9 @@ using System.Diagnostics;
 using Bench.Pictures;
 using Demo.Seed;
 using Microsoft.Data.Sqlite;
+using Modules.Admin;
 using Npgsql;
+using Platform.Core;
 using Platform.Storage;
 using Spectre.Console;
 
@@ -10,7 +12,7 @@ namespace Bench.Past;
 
 /// <summary>
 /// A copy of the demo's enterprise with years behind it, for one run. The original takes minutes to make, so it is kept in
-/// <c>artifacts/past</c> for the rest of the day, and on PostgreSQL as the database <c>hub_past_YEARS</c>.
+/// <c>artifacts/past</c> until the hub's nightly work is due, and on PostgreSQL as the database <c>hub_past_YEARS</c>.
 /// </summary>
 internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDisposable
 {
@@ -19,6 +21,12 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
 
     private const double IdleShare = 0.08;
     private static readonly TimeSpan IdleFor = TimeSpan.FromSeconds(8);
+
+    /// <summary>
+    /// When the daily backup and the deletion of expired data are due. A copy from before either would catch up on it in the
+    /// middle of a measurement, because both start only minutes after the hub, when it has long been idle.
+    /// </summary>
+    private static readonly TimeOnly[] NightlyWork = [new BackupOptions().At, new(3, 0)];
 
     public StorageOptions Storage => storage;
 
@@ -100,7 +108,8 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
             Data = folder,
             Postgres = server is null ? null : DatabaseOn(server, $"hub_past_{years}"),
         };
-        var (mark, made) = ($"{folder}.made", $"{TestDate.Now:yyyy-MM-dd} {await ServerOfAsync(server)}");
+        var nights = NightlyWork.Select(static it => $"{HubCalendar.Usual.DateOf(TestDate.Now - it.ToTimeSpan()):O}");
+        var (mark, made) = ($"{folder}.made", $"{string.Join(' ', nights)} {await ServerOfAsync(server)}");
         if (!File.Exists(mark) || await File.ReadAllTextAsync(mark, cancellation) != made)
         {
             Directory.CreateDirectory(folder);
