@@ -23,8 +23,8 @@ internal sealed class PastHub(StorageOptions storage, string? server) : IAsyncDi
     private static readonly TimeSpan IdleFor = TimeSpan.FromSeconds(8);
 
     /// <summary>
-    /// When the daily backup and the deletion of expired data are due. A copy from before either would catch up on it in the
-    /// middle of a measurement, because both start only minutes after the hub, when it has long been idle.
+    /// When the daily backup and <see cref="RetentionJob"/> are due. Both jobs wait a minute or more after a start, so
+    /// <see cref="SettleAsync"/> misses them. An older copy would run them in the middle of a measurement.
     /// </summary>
     private static readonly TimeOnly[] NightlyWork = [new BackupOptions().At, new(3, 0)];
 
