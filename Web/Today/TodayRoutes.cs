@@ -98,7 +98,7 @@ public sealed record TodayParts(PartSwitches Switches, HubCalendar Calendar, Tim
 }
 
 /// <summary>What 今天 shows first.</summary>
-public sealed record TodayView(NowView Now, StudyWeek Study, ChatsView Chats, OwnCensus[] Censuses);
+public sealed record TodayView(CurrentView Now, StudyWeek Study, ChatsView Chats, OwnCensus[] Censuses);
 
 /// <summary>What 今天 reads once the live connection is open, so that it misses no change.</summary>
 public sealed record TodayCardsView(

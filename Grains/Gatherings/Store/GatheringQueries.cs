@@ -83,8 +83,8 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         Read($"g.state = 'Planned' and {Covers(member)} order by g.opens_at, g.id limit {Paging.Max}", cancellation);
 
     /// <summary>
-    /// Returns the scopes in which the actor, their branch or their offices may have a gathering. The lists of the
-    /// other scopes are empty, so the caller can skip their queries.
+    /// Returns those of the live and the planned scope in which the actor, their branch or their offices may have a
+    /// gathering. The other's list is empty, so the caller can skip its queries.
     /// </summary>
     public async Task<GatheringScope[]> GetPossibleScopes(Actor actor, CancellationToken cancellation)
     {
@@ -95,10 +95,6 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             where g.state in ('Open', 'Planned') and ({MayCover(actor)}
                 or (g.node_path >= {actor.Branch.Path} and g.node_path < {Paths.End(actor.Branch.Path)})
                 or {actor.Offices.Any(office => office.Path != actor.Path)} = 1)
-            union all
-            select 'Recent' where {actor.Offices.Length} > 0
-                or exists (select 1 from roster_line where member = {actor.Member})
-                or exists (select 1 from gathering where recorder = {actor.Member})
             """,
             cancellation
         );

@@ -18,7 +18,7 @@ internal sealed class NodeRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapLazyGet("/now", async (Acting acting, OwnGatherings own, CancellationToken cancellation) =>
-                Answers.Found(await own.Read(acting, cancellation))
+                Answers.Found(await own.ReadWithRecent(acting, cancellation))
             )
             .Shows(Shown.Office);
         api.MapLazyGet("/nodes", Summonable);
@@ -107,51 +107,6 @@ internal sealed class NodeRoutes : IRoutes
 
         return summonable.ToArray();
     }
-}
-
-/// <summary>A member's gatherings, with the own branch.</summary>
-public sealed class OwnGatherings(
-    GatheringAccess gatherings,
-    GatheringQueries queries,
-    NodeAccess access,
-    NodeReader nodes,
-    OpenInvitations asks
-) : IWebFeature
-{
-    private const int Recent = 10;
-
-    public Task<NowView?> Read(Actor actor, CancellationToken cancellation) =>
-        Reads.Together(async () =>
-        {
-            var near = queries.GetPossibleScopes(actor, cancellation);
-            var open = asks.GetOwn(actor, cancellation);
-            var place = await access.OpenAsync(actor.Branch.Id, actor, cancellation);
-            if (place is null && actor.Branch.Id != OutsideTree.NoBranch)
-            {
-                return null;
-            }
-
-            var scopes = await near;
-            var (live, planned) = (Of(GatheringScope.Live), Of(GatheringScope.Planned));
-            var node = place is null
-                ? Task.FromResult(NodeView.NoBranch)
-                : nodes.Read(place, OfNode(live), OfNode(planned), cancellation);
-            var recent = scopes.Contains(GatheringScope.Recent)
-                ? await gatherings.OfActor(actor, GatheringScope.Recent, Recent, cancellation)
-                : [];
-            return new NowView((await live).Own, (await planned).Own, recent, await node)
-            {
-                Asks = await open is [_, ..] some ? some : null,
-            };
-
-            async Task<(BriefView[] Own, BriefView[] OfNode)> Of(GatheringScope scope) =>
-                scopes.Contains(scope)
-                    ? await gatherings.OfActorAndNode(actor, actor.Branch.Path, scope, cancellation)
-                    : ([], []);
-
-            static async Task<BriefView[]> OfNode(Task<(BriefView[] Own, BriefView[] OfNode)> both) =>
-                (await both).OfNode;
-        });
 }
 
 /// <summary>
@@ -255,13 +210,6 @@ public sealed record NodeView(
             false,
             false
         );
-}
-
-/// <summary>What runs, what is planned and what ended lately for the member, with the own branch.</summary>
-public sealed record NowView(BriefView[] Live, BriefView[] Planned, BriefView[] Recent, NodeView Branch)
-{
-    /// <summary>The gatherings that take the member's opinion or questions now. Absent if there are none.</summary>
-    public OpenInvitation[]? Asks { get; init; }
 }
 
 /// <summary>Who is online, for officers: the first of them by id.</summary>

@@ -22,6 +22,10 @@ public sealed class OwnPagesTests(HubServer hub) : IClassFixture<HubServer>
             Assert.Contains(open, Ids("live"));
             Assert.Contains(planned, Ids("planned"));
             Assert.Contains(closed, Ids("recent"));
+            var today = (await caller.GetAsync("/api/today")).Expect(HttpStatusCode.OK).Text;
+            Assert.Contains(open, today, StringComparison.Ordinal);
+            Assert.Contains(planned, today, StringComparison.Ordinal);
+            Assert.DoesNotContain(closed, today, StringComparison.Ordinal);
             Assert.Equal(person.Node, now.GetProperty("branch").GetProperty("id").GetString());
 
             IEnumerable<string?> Ids(string list) =>

@@ -70,10 +70,10 @@ describe('the roster', () => {
 
 describe('now', () => {
   it('moves a gathering to the list of its state', () => {
-    const view = { live: [], planned: [brief({ state: 'planned' })], recent: [], branch: {} as NodeView }
+    const view = { live: [], planned: [brief({ state: 'planned' })], branch: {} as NodeView }
     const opened = place(view, brief())
     expect([opened.live.length, opened.planned.length]).toEqual([1, 0])
-    expect(place(opened, brief({ state: 'signed' })).recent).toHaveLength(1)
+    expect(place(opened, brief({ state: 'signed' }))).toMatchObject({ live: [], planned: [] })
   })
 })
 

@@ -110,7 +110,7 @@ it('news that overtakes a slow answer is not lost', async () => {
   const slow = new Promise<void>((done) => (arrive = done))
   vi.stubGlobal('fetch', async (path: string) => {
     await slow
-    return Response.json(path === '/api/study' ? week : { live: [], planned: [], recent: [] })
+    return Response.json(path === '/api/study' ? week : { live: [], planned: [] })
   })
   const [now, study] = [useNowStore(), useStudy()]
   const read = Promise.all([now.load(), study.load()])

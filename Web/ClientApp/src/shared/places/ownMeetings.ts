@@ -1,4 +1,4 @@
-import type { Brief, NowView } from '@/shared/api/wire'
+import type { Brief, CurrentView } from '@/shared/api/wire'
 import { overseesBranches } from './audiences'
 import type { Who } from './page'
 
@@ -14,7 +14,7 @@ export const isOwnMeeting = ({ node, summoner, mine }: Brief, who: Who) =>
   who.offices.some((it) => it.node === node) ||
   !!who.me?.nodePath.some((it) => it.id === node)
 
-export function withoutBranchesBelow(view: NowView, who: Who): NowView {
+export function withoutBranchesBelow(view: CurrentView, who: Who): CurrentView {
   const isOwn = (it: Brief) => isOwnMeeting(it, who)
   return overseesBranches(who)
     ? { ...view, live: view.live.filter(isOwn), planned: view.planned.filter(isOwn) }

@@ -5,7 +5,7 @@ import { askedAt } from '@/shared/api/http'
 import { tellRead } from '@/shared/api/own'
 import { refusalOf } from '@/shared/api/refusal'
 import { serverNow } from '@/shared/live/clock'
-import type { Brief, News, NowView, Refusal } from '@/shared/api/wire'
+import type { Brief, CurrentView, News, Refusal } from '@/shared/api/wire'
 import { sitemap } from '@/shared/shell/sitemap'
 import { useLive } from './live'
 import { useOwn } from './own'
@@ -23,35 +23,33 @@ function fetchRoom(): void {
     import('@/member/gatherings/voice/Call.vue').catch(() => undefined)
 }
 
-const lists = ['live', 'planned', 'recent'] as const
-const homeOf = (brief: Brief) =>
-  brief.state === 'open' ? 'live' : brief.state === 'planned' ? 'planned' : 'recent'
+const lists = ['live', 'planned'] as const
+const homeOf = ({ state, trial }: Brief) =>
+  state === 'open' ? 'live' : state === 'planned' && !trial ? 'planned' : undefined
 
-/** Puts a gathering into the list its state belongs to, and out of the others. */
-export function place(view: NowView, brief: Brief): NowView {
+/** Puts a gathering into the list of its state. One that is over is in neither. */
+export function place(view: CurrentView, brief: Brief): CurrentView {
   const next = { ...view }
   const known = lists.flatMap((list) => view[list]).find((it) => it.id === brief.id)
   for (const list of lists) next[list] = view[list].filter((it) => it.id !== brief.id)
-  if (brief.state === 'cancelled' || (brief.trial && brief.state !== 'open')) return next
   const home = homeOf(brief)
+  if (!home) return next
   // What is pushed does not say where the member is, or how many have asked for leave.
   const one = {
     excusedAhead: known?.excusedAhead,
     ...brief,
     mine: brief.mine && { ...known?.mine, ...brief.mine },
   }
-  next[home] = [...next[home], one].sort((a, b) =>
-    home === 'recent' ? b.opensAt - a.opensAt : a.opensAt - b.opensAt,
-  )
+  next[home] = [...next[home], one].sort((a, b) => a.opensAt - b.opensAt)
   return next
 }
 
-/** What runs, what comes and what was: read once, then kept by what the hub pushes. */
+/** What runs and what comes: read once, then kept by what the hub pushes. */
 export const useNowStore = defineStore('now', () => {
   const live = useLive()
   const own = useOwn()
   const session = useSession()
-  const view = shallowRef<NowView>()
+  const view = shallowRef<CurrentView>()
   const refusal = ref<Refusal>()
   const loading = ref(false)
   /** A summons that has just come in, for the banner. */
@@ -67,7 +65,7 @@ export const useNowStore = defineStore('now', () => {
         readNow,
         askedAt('/api/now'),
       )
-      view.value = heard.reduce((view, news) => place(view, news.gathering), answer)
+      view.value = heard.reduce<CurrentView>((view, news) => place(view, news.gathering), answer)
       readAt = at
       // The seat may have been taken on another device.
       if (summons.value && answer.live.find((it) => it.id === summons.value?.gathering.id)?.mine?.inside)

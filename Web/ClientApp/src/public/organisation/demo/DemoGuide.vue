@@ -1,13 +1,16 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, onScopeDispose, ref, shallowRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
+import { readGathering } from '@/shared/api/gatherings'
 import type { Proceedings } from '@/shared/api/schema'
+import type { Brief } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useCommand } from '@/shared/forms/useCommand'
+import { useEvent } from '@/shared/live/useEvent'
+import { useReader } from '@/shared/reading/useReader'
 import { tabStorage } from '@/shared/storage'
 import { useLive } from '@/shared/stores/live'
-import { useNowStore } from '@/shared/stores/now'
 import { startStory, TOUR_SEEN, TOUR_STORY, type Story } from './enter'
 import { TOUR, tour } from './lazy'
 import { findStep } from './steps'
@@ -19,17 +22,15 @@ const RoomWatch = defineAsyncComponent(() => import('./RoomWatch.vue'))
 const story = (tabStorage.getItem(TOUR_STORY) ?? 'member') as Story
 const route = useRoute()
 const { connection } = useLive()
-const now = useNowStore()
 
-// 今天 reads it itself. The path is also '/' until the first page has loaded.
-watch(
-  () => route.path !== '/',
-  (isElsewhere) => isElsewhere && now.load(),
-  { immediate: true },
-)
-const meeting = computed(
-  () => now.view && [...now.view.live, ...now.view.recent].find((it) => it.id === props.gathering),
-)
+const { data: meeting, load } = useReader<Brief>(() => readGathering(props.gathering), {
+  when: () => story !== 'branches' && props.gathering,
+  isLive: true,
+})
+useEvent('news', ({ gathering }) => gathering.id === props.gathering && (meeting.value = gathering))
+// What happened while the line was down was not pushed.
+onScopeDispose(connection.onUp(() => meeting.value && load()))
+
 const isWatched = computed(
   () => route.path === `/${story === 'chair' ? 'console' : 'room'}/${props.gathering}`,
 )
