@@ -9,18 +9,14 @@ public sealed partial class Readership
     /// Whether there is something for this member to read under this id, also where they would have to follow a node
     /// first.
     /// </summary>
-    public async ValueTask<bool> MayRead(Actor actor, string id)
-    {
-        var may = await Door(actor);
-        return await shelves.Open(id) is { WithdrawnAt: null } item && item.Places.Any(may);
-    }
+    public async ValueTask<bool> MayRead(Actor actor, string id) => await OpenFor(actor, id) is not null;
 
     public async Task<(string Title, string Body)?> TextOf(Actor actor, string id) =>
-        await MayRead(actor, id) && await shelves.Open(id) is { Text: var text } ? (text.Title, text.Body) : null;
+        await OpenFor(actor, id) is { Text: var text } ? (text.Title, text.Body) : null;
 
     /// <summary>Whether time spent on it is reading time. Site news is not counted.</summary>
     public async ValueTask<bool> IsCounted(Actor actor, string id) =>
-        await MayRead(actor, id) && await shelves.Open(id) is { Places: [{ Column: not StudyColumn.News }, ..] };
+        await OpenFor(actor, id) is { Places: [{ Column: not StudyColumn.News }, ..] };
 
     /// <summary>
     /// Those of these items that somebody comes to, as a reader or as an officer, with everywhere they stand.
@@ -33,12 +29,12 @@ public sealed partial class Readership
     {
         // Following decides what opens only for card holders, whose home line is not their own by default.
         var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card)
-            ? await Own(actor, cancellation)
+            ? await Followed(actor, cancellation)
             : OwnStudy.None;
         var (reading, now) = (await Get(actor, own), clock.GetUtcNow());
-        var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(
-            static item => item is { WithdrawnAt: null } ? item.Places : []
-        );
+        var places = (
+            await Task.WhenAll(ids.Distinct().Select(id => shelves.Open(id).AsTask())).WaitAsync(cancellation)
+        ).SelectMany(static item => item is { WithdrawnAt: null } ? item.Places : []);
         return places
             .GroupBy(static place => place.Id)
             .Where(item =>
@@ -54,10 +50,13 @@ public sealed partial class Readership
     /// </summary>
     internal async ValueTask<ItemAccess?> Enter(Actor actor, string id)
     {
-        var officer =
-            await shelves.Open(id) is { WithdrawnAt: null, Places: [var place, ..] }
-            && StudyRules.AuthorizeOversee(actor, place.Path) is null;
-        return officer || await MayRead(actor, id) ? new ItemAccess((await shelves.Open(id))!.Text, officer) : null;
+        if (await shelves.Open(id) is not { WithdrawnAt: null, Places: [var place, ..] } item)
+        {
+            return null;
+        }
+
+        var officer = StudyRules.AuthorizeOversee(actor, place.Path) is null;
+        return officer || await MayReadAny(actor, item.Places) ? new ItemAccess(item.Text, officer) : null;
     }
 
     /// <summary>Whether it concerns a member, apart from what they follow.</summary>
@@ -71,7 +70,7 @@ public sealed partial class Readership
     /// Whether it concerns a member as a follower. Following a node outside one's own line shows only its open items.
     /// </summary>
     public async ValueTask<bool> Follows(Actor actor, StudyNews news) =>
-        news.Followers.Contains(actor.Member) && news.Places.Any(await Door(actor));
+        news.Followers.Contains(actor.Member) && await MayReadAny(actor, news.Places);
 
     internal async ValueTask<Reading> Get(Actor actor, OwnStudy own)
     {
@@ -107,11 +106,25 @@ public sealed partial class Readership
         async ValueTask Add(string node, string path) => nodes.AddRange(await shelves.Line(node, path));
     }
 
-    /// <summary>Whether an item may be read where it stands, also by who would have to follow a node first.</summary>
-    private async ValueTask<Func<Placed, bool>> Door(Actor actor)
+    private async ValueTask<Opened?> OpenFor(Actor actor, string id) =>
+        await shelves.Open(id) is { WithdrawnAt: null } item && await MayReadAny(actor, item.Places) ? item : null;
+
+    /// <summary>Whether an item may be read in one of its places, also by who would have to follow a node first.</summary>
+    private async ValueTask<bool> MayReadAny(Actor actor, IReadOnlyList<Placed> places)
     {
-        var (reading, formal, now) = (await Get(actor, OwnStudy.None), await Formal(actor), clock.GetUtcNow());
-        return place => place.At <= now && (place.Open || reading.Covers(place) || formal.Contains(place.Place));
+        var (formal, now) = (await Formal(actor), clock.GetUtcNow());
+        foreach (var place in places)
+        {
+            if (
+                place.At <= now
+                && (place.Open || formal.Contains(place.Place) || (await Get(actor, OwnStudy.None)).Covers(place))
+            )
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private ValueTask<string[]> Formal(Actor actor) => shelves.Line(actor.Node, actor.Path);

@@ -107,7 +107,7 @@ public sealed partial class Readership(
         // What the member follows is read only for an item that is not theirs anyway.
         var now = clock.Now();
         var found = await Find(actor, await Get(actor, OwnStudy.None), id, now)
-            ?? await Find(actor, await Get(actor, await Own(actor, default)), id, now);
+            ?? await Find(actor, await Get(actor, await Followed(actor, default)), id, now);
         return found is not { Item: { WithdrawnAt: null, Text: var text } } ? CommonRefusals.NotFound
             : request.Place is < 0 or > MaxPlace || request.Version < 1 || request.Version > text.Version
                 ? CommonRefusals.Invalid
@@ -200,7 +200,10 @@ public sealed partial class Readership(
     /// <param name="followed">Also what they follow, which takes a query.</param>
     internal async Task<string[]> Recent(Actor actor, bool followed, CancellationToken cancellation)
     {
-        var (now, reading) = (clock.Now(), await Get(actor, followed ? await Own(actor, cancellation) : OwnStudy.None));
+        var (now, reading) = (
+            clock.Now(),
+            await Get(actor, followed ? await Followed(actor, cancellation) : OwnStudy.None)
+        );
         return
         [
             .. (await Recent(reading, StudyRules.MondayOf(calendar.DateOf(now)), now)).Select(static item => item.Id),
@@ -347,6 +350,19 @@ public sealed partial class Readership(
                     Place = opened.Place,
                 }
                 : StudyBrief.From(it);
+
+    /// <summary>Only the nodes that the member follows.</summary>
+    private async Task<OwnStudy> Followed(Actor actor, CancellationToken cancellation) =>
+        OwnStudy.None with
+        {
+            Follows =
+            [
+                .. await database.Query<string>(
+                    $"select value from study_choice where member = {actor.Member} and kind = 'Node'",
+                    cancellation
+                ),
+            ],
+        };
 
     private async Task<OwnStudy> Own(Actor actor, CancellationToken cancellation)
     {

@@ -63,10 +63,10 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     internal Task<IEnumerable<Placed>> Archive(IEnumerable<string> nodes) => GetAll(nodes, Stories);
 
     /// <summary>An item with the text of now; null where nothing of it has been released.</summary>
-    internal async Task<Opened?> Open(string id)
+    internal async ValueTask<Opened?> Open(string id)
     {
         await Fresh();
-        var item = await Held(_texts, id, () => _opens.OfAsync(id));
+        var item = await Held(_texts, id, static (id, opens) => opens.OfAsync(id), _opens);
         if (item is null)
         {
             // Ids that somebody makes up must not fill the memory.
@@ -91,10 +91,8 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     }
 
     /// <summary>The node and those above it, the nearest first: along its path, and then along its sector's line.</summary>
-    internal async ValueTask<string[]> Line(string node, string path) =>
-        await Held(_lines, path, async () =>
-            [.. NodePaths.Upwards(path).Union((await tree.SectorLine(node)).Select(static step => step.Id).Reverse())]
-        );
+    internal ValueTask<string[]> Line(string node, string path) =>
+        Held(_lines, path, static (path, it) => ReadLine(it.tree, it.node, path), (tree, node));
 
     /// <summary>Something has just been committed here: the next reading asks whether it still knows.</summary>
     internal void Forget()
@@ -110,17 +108,27 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         await Fresh();
         var shelves = await Task.WhenAll(
             nodes.Select(node =>
-                Held(_held.GetOrAdd(node, static _ => new(StringComparer.Ordinal)), which, () =>
-                    _reads.OfAsync($"{which}|{node}")
-                )
+                Held(
+                        _held.GetOrAdd(node, static _ => new(StringComparer.Ordinal)),
+                        which,
+                        static (which, it) => it._reads.OfAsync($"{which}|{it.node}"),
+                        (_reads, node)
+                    )
+                    .AsTask()
             )
         );
         return shelves.SelectMany(static published => published?.Items ?? []);
     }
 
-    private static async Task<T> Held<T>(ConcurrentDictionary<string, Task<T>> held, string key, Func<Task<T>> read)
+    /// <summary>The reader gets its state as an argument, so that finding what is held allocates nothing.</summary>
+    private static async ValueTask<T> Held<T, TState>(
+        ConcurrentDictionary<string, Task<T>> held,
+        string key,
+        Func<string, TState, Task<T>> read,
+        TState state
+    )
     {
-        var mine = held.GetOrAdd(key, _ => read());
+        var mine = held.GetOrAdd(key, read, state);
         try
         {
             return await mine;
@@ -131,6 +139,9 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
             throw;
         }
     }
+
+    private static async Task<string[]> ReadLine(TreeQueries tree, string node, string path) =>
+        [.. NodePaths.Upwards(path).Union((await tree.SectorLine(node)).Select(static step => step.Id).Reverse())];
 
     private Task Fresh()
     {
