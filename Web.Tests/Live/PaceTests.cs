@@ -42,6 +42,23 @@ public sealed class PaceTests
     public void Storing_many_messages_leaves_less_for_frames(int rate, long interval) =>
         Assert.Equal(interval, new Pace(_clock) { Encrypted = 1 }.Interval(2_000, rate));
 
+    [Theory]
+    [InlineData(0.5, 4_000, 0)]
+    [InlineData(1, 100, 100)]
+    [InlineData(1, 4_000, 4_000)]
+    [InlineData(1, 50_000, 5_000)]
+    public void Reflections_wait_only_on_a_busy_node_and_longer_for_more_readers(
+        double load,
+        int readers,
+        long interval
+    )
+    {
+        var pace = new Pace(_clock);
+        Run(pace, members: 0, rate: 0, otherWork: load);
+
+        Assert.Equal(interval, pace.ReflectionInterval(readers));
+    }
+
     [Fact]
     public void A_busy_room_gets_the_longest_interval_while_a_crowd_waits_to_come_in()
     {

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Modules.Study;
+using Web.Live;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;
@@ -44,6 +45,50 @@ public sealed class ReflectionTests(HubServer hub) : IClassFixture<HubServer>
 
         Task<JsonElement> PostAsync(HubSocket socket) =>
             socket.InvokeAsync("Post", $"\"{item}\"", $$"""{"clientId":"c-1","text":"{{Text}}"}""");
+    }
+
+    [Fact]
+    public async Task A_full_node_collects_reflections_until_their_time_is_up_or_many_wait()
+    {
+        var (item, clock) = (await PublishAsync(), new FakeClock());
+        var pace = new Pace(clock);
+        for (var second = 0; second < 20; second++)
+        {
+            clock.Advance(TimeSpan.FromSeconds(1));
+            pace.Adjust(TimeSpan.FromSeconds(second));
+        }
+
+        using var reader = await OpenAsync(hub.Origin, Tenant.Activist);
+        // Once it has answered, the hub knows the connection.
+        await reader.InvokeAsync("Hello", "{}");
+        var watches = new ReflectionWatches(hub.Services.GetRequiredService<Reflections>(), pace, clock);
+        foreach (var page in hub.Services.GetRequiredService<HubConnections>().GetAll(Tenant.Activist.Id))
+        {
+            Assert.Null(await watches.Watch(page, page.Actor, item));
+        }
+
+        await PostAsync(1);
+        Assert.Equal(1, await CountPushedAsync());
+        await PostAsync(2);
+        clock.Advance(TimeSpan.FromSeconds(1));
+        await watches.PushChanges();
+        Assert.Equal(2, await CountPushedAsync());
+        await PostAsync(ReflectionWatches.MaxWaiting);
+        Assert.Equal(ReflectionWatches.MaxWaiting, await CountPushedAsync());
+
+        async Task PostAsync(int count)
+        {
+            for (var nth = 0; nth < count; nth++)
+            {
+                using var writer = await OpenAsync(hub.Origin, await hub.AddMemberAsync());
+                const string Post = """{"clientId":"c-1","text":"说得好"}""";
+                Assert.Equal("ok", HubSocket.OutcomeOf(await writer.InvokeAsync("Post", $"\"{item}\"", Post)));
+                await watches.PushChanges();
+            }
+        }
+
+        async Task<int> CountPushedAsync() =>
+            (await reader.HearAsync("reflections")).GetProperty("changed").GetArrayLength();
     }
 
     [Fact]

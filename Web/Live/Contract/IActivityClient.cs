@@ -87,7 +87,7 @@ public interface IActivityClient
     /// <remarks>Its audience.</remarks>
     Task Study(StudyEvent study);
 
-    /// <summary>Up to 20 reflections on an item that are new, hidden or restored.</summary>
+    /// <summary>Up to 20 reflections on an item that are new, hidden or restored. A busy node collects them for up to about 5 s.</summary>
     /// <remarks>Subscribers.</remarks>
     Task Reflections(ReflectionsEvent reflections);
 

@@ -93,7 +93,7 @@ public sealed class GatewayNode(
             pace.Adjust(Environment.CpuUsage.TotalTime - HeavyWork.Processor, admission.Waiting);
             Try("sweep", connections.Sweep);
             // New study items and reflections (comments) reach their readers within a second. Reflections are checked
-            // less often, because a change may cost a send to thousands.
+            // less often, and wait longer on a busy node, because a change may cost a send to thousands.
             if (tick % 3 == 0)
             {
                 StartUnlessRunning(ref checkingReflections, "reflections", reflections.PushChanges);

@@ -59,6 +59,10 @@ public sealed class Pace(TimeProvider time, int cores = 1)
     /// <summary>How much longer frames of sound are on a full node.</summary>
     private const int SoundStretchMilliseconds = 60;
 
+    /// <summary>On a full node, the share of a core that one study item's reflections may take, and their longest wait.</summary>
+    private const double ReflectionShare = 0.01;
+    private const long MaxReflectionMilliseconds = 5_000;
+
     /// <summary>This many arrivals per second and core start a rush. It ends at half that rate.</summary>
     private const double RushFrom = 30;
 
@@ -143,6 +147,14 @@ public sealed class Pace(TimeProvider time, int cores = 1)
                 HugeMilliseconds
             ),
         };
+
+    /// <summary>Milliseconds between pushes of reflections to so many readers of one item; 0 on a node with time to spare.</summary>
+    public long ReflectionInterval(int readers) =>
+        (long)
+            Math.Round(
+                Volatile.Read(ref _waitFraction)
+                    * Math.Min(readers * SecondsPerSend / ReflectionShare * 1_000, MaxReflectionMilliseconds)
+            );
 
     /// <summary>Milliseconds of sound in one frame for a room with so many connections.</summary>
     public long SoundInterval(int members) =>

@@ -7,12 +7,16 @@ namespace Web.Live;
 /// <summary>
 /// Pushes new reflections (members' comments on a study item) to the pages on this node that show that item. One small
 /// periodic query finds which watched items have new ones, and those are read and encoded once for all watchers. It
-/// polls the database, so no lost message can make it miss one.
+/// polls the database, so no lost message can make it miss one. On a busy node, an item with thousands of readers gets
+/// fewer and fuller pushes.
 /// </summary>
-public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
+public sealed class ReflectionWatches(Reflections reflections, Pace pace, TimeProvider time) : IWebFeature
 {
     /// <summary>Only the latest reflections are pushed. The others appear when the page reloads.</summary>
     private const int MaxPushed = 20;
+
+    /// <summary>So many changes are pushed at once however busy the node is, so that waiting drops none.</summary>
+    public const int MaxWaiting = MaxPushed / 2;
 
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<string, Watched> _items = new(StringComparer.Ordinal);
@@ -74,11 +78,11 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
 
         foreach (var (item, head) in await reflections.Heads([.. _items.Keys]))
         {
-            if (_items.TryGetValue(item, out var watched) && head > watched.Head)
+            if (_items.TryGetValue(item, out var watched) && IsDue(watched, head))
             {
                 var message = Events.Reflections(item, await reflections.Since(item, watched.Head, MaxPushed));
                 var readers = await Entitled(item, watched);
-                watched.Head = head;
+                (watched.Head, watched.PushedAt) = (head, time.Milliseconds());
                 using var batch = SendBatch.Gather();
                 foreach (var page in readers)
                 {
@@ -87,6 +91,14 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
             }
         }
     }
+
+    private bool IsDue(Watched watched, long head) =>
+        head > watched.Head
+        && (
+            head - watched.Head >= MaxWaiting
+            || watched.PushedAt is not { } pushedAt
+            || time.Milliseconds() - pushedAt >= pace.ReflectionInterval(watched.Pages.Count)
+        );
 
     /// <summary>Checks rights at each push, because the readership and a reader's rights can change.</summary>
     private async Task<List<LiveConnection>> Entitled(string item, Watched watched)
@@ -109,6 +121,7 @@ public sealed class ReflectionWatches(Reflections reflections) : IWebFeature
     private sealed class Watched(long head)
     {
         public long Head { get; set; } = head;
+        public long? PushedAt { get; set; }
         public ConcurrentDictionary<string, LiveConnection> Pages { get; } = new(StringComparer.Ordinal);
     }
 }
