@@ -83,8 +83,8 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         Read($"g.state = 'Planned' and {Covers(member)} order by g.opens_at, g.id limit {Paging.Max}", cancellation);
 
     /// <summary>
-    /// Returns those of the live and the planned scope in which the actor, their branch or their offices may have a
-    /// gathering. The other's list is empty, so the caller can skip its queries.
+    /// Tells whether the actor, their branch or their offices may have live or planned gatherings. The caller can skip
+    /// the queries of a scope that is not returned. Past gatherings are not looked at.
     /// </summary>
     public async Task<GatheringScope[]> GetPossibleScopes(Actor actor, CancellationToken cancellation)
     {
