@@ -3,6 +3,7 @@ using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Modules.Meetings;
 using Platform.Core;
+using Platform.Notifications;
 using Platform.Organisation;
 
 namespace Grains.Tests.Gatherings;
@@ -12,6 +13,9 @@ public sealed class PastWorkTests(MeteredSqliteGrains hub) : IClassFixture<Meter
 {
     private const int Page = 20;
     private const int MaxStepsOfOwnMeeting = 40;
+
+    /// <summary>Two walks along an index of attendance, which read no meeting.</summary>
+    private const int MaxNoticeStepsOfOwnMeeting = 9;
 
     private readonly Scene _scene = new(hub.Database);
     private int _meetings;
@@ -25,6 +29,7 @@ public sealed class PastWorkTests(MeteredSqliteGrains hub) : IClassFixture<Meter
         var branch = await _scene.NodeAsync(committee);
         await HoldAsync(branch, meetings: 250, people: 5);
         var young = await WorkAsync(committee, branch);
+        var youngNotices = await NoticeStepsAsync(branch);
 
         await HoldAsync(branch, meetings: 450, people: 100);
         var old = await WorkAsync(committee, branch);
@@ -36,6 +41,7 @@ public sealed class PastWorkTests(MeteredSqliteGrains hub) : IClassFixture<Meter
         Assert.InRange(old.Pending, 1, young.Pending * 1.1);
         // A member's list sorts their own meetings, and reads nobody else's line.
         Assert.InRange(old.Member - young.Member, 0, 450 * MaxStepsOfOwnMeeting);
+        Assert.InRange(await NoticeStepsAsync(branch) - youngNotices, 0, 450 * MaxNoticeStepsOfOwnMeeting);
 
         await hub.Database.Execute($"update gathering set state = 'Cancelled' where id = 'g-679'");
         var page = await Gatherings.ListForMember("m-1", GatheringScope.Recent, 3, before: "g-681");
@@ -100,6 +106,15 @@ public sealed class PastWorkTests(MeteredSqliteGrains hub) : IClassFixture<Meter
                 hub.Services.GetRequiredService<IGatheringStore>().Pending(hub.Clock.Now(), default)
             )
         );
+
+    private async Task<long> NoticeStepsAsync(RosterNode branch)
+    {
+        var member = new Actor("m-1", "", Category.Full, Relation.Registered, branch.Id, branch.Path, []);
+        var notices = hub.Services.GetRequiredService<OwnNotices>();
+        // The first reading prepares what later ones share.
+        await notices.Read(member, default);
+        return await hub.StepsAsync(() => notices.Read(member, default));
+    }
 
     private async Task ShowAsync(Task<IReadOnlyList<GatheringSummary>> list)
     {

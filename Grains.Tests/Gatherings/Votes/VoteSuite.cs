@@ -3,6 +3,7 @@ using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Modules.Meetings;
 using Platform.Core;
+using Platform.Notifications;
 using Platform.Organisation;
 
 namespace Grains.Tests.Gatherings;
@@ -453,6 +454,9 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await meeting.Open(VoteMethod.Paper));
         Assert.Equal(VoteRefusals.PaperIssued, await meeting.Count(8, 0));
         Assert.Single(await Get<VoteQueries>().ToConfirm(meeting.Voters[1].Member, default));
+        Assert.Contains((await Get<OwnNotices>().Read(meeting.Voters[1], default)).Notices, it =>
+            (it.Kind, it.Id) == (NoticeKind.Count, meeting.Id)
+        );
         Assert.Equal(VoteRefusals.Running, (await meeting.Grain.SignMinutes(meeting.Chair, 1, "", null)).Refusal);
         Assert.Null(await meeting.Count(7, 0) ?? await meeting.Confirm(1) ?? await meeting.Confirm(2));
         Assert.True(await meeting.Stored() is { Base: 13, Present: 7, Passed: true });

@@ -4,6 +4,7 @@ using Modules.Meetings;
 using Modules.Registry;
 using Modules.Supervision;
 using Platform.Core;
+using Platform.Notifications;
 using Platform.Organisation;
 using static Modules.Supervision.DutyState;
 using static Platform.Core.GatheringType;
@@ -379,7 +380,9 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
                 );
 
         async Task<int> Told(Actor member) =>
-            (await year.Get<LateEntries>().Listing(member.Member, default, default)).Count;
+            (await year.Get<OwnNotices>().Read(member, default)).Notices.Count(static it =>
+                it.Kind == NoticeKind.EnteredLate
+            );
     }
 
     [Fact]

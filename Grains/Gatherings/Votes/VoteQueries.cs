@@ -56,16 +56,22 @@ public sealed class VoteQueries(HubDatabase database) : IFeature
     public async Task<IEnumerable<(string Gathering, VoteRecord Vote, DateTimeOffset At)>> ToConfirm(
         string member,
         CancellationToken cancellation
-    ) => (
+    ) =>
+        (
             await database.Query<(string Gathering, string Body, long OpenedAtMs)>(
-                $"""
-                select v.gathering, v.body, v.opened_at from vote v cross join late_entry l cross join roster_line r
-                where v.state = 'Open' and l.gathering = v.gathering and r.gathering = v.gathering
-                    and r.member = {member}
-                """,
+                $"select v.gathering, v.body, v.opened_at from {OpenOnPaper(member)}",
                 cancellation
             )
-        ).Select(static row => (row.Gathering, Vote: VoteJson.Read<VoteRecord>(row.Body), row.OpenedAtMs.Moment())).Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
+        )
+            .Select(static row => (row.Gathering, Vote: VoteJson.Read<VoteRecord>(row.Body), row.OpenedAtMs.Moment()))
+            .Where(row => row.Vote.Scrutineers.Any(one => one.Member == member));
+
+    /// <summary>The tables and condition for the open votes <c>v</c> of meetings entered later that list the member.</summary>
+    public static Sql OpenOnPaper(string member) =>
+        $"""
+            vote v cross join late_entry l cross join roster_line r
+            where v.state = 'Open' and l.gathering = v.gathering and r.gathering = v.gathering and r.member = {member}
+            """;
 
     private static async Task<VoteRecord[]> Parse(Task<IReadOnlyList<string>> bodies) =>
         [.. (await bodies).Select(VoteJson.Read<VoteRecord>)];

@@ -6,12 +6,20 @@ namespace Modules.Meetings;
 /// <summary>The member's own messages that were hidden.</summary>
 internal sealed class ModerationNoticeSource(HubDatabase database, IThreadSource threads) : IFeature, INoticeSource
 {
-    public Sql Sign(NoticeRequest request) =>
-        Sql.AnyRow(
-            $"attendance_mark a join message h on h.gathering = a.gathering and h.kind = 'Hidden' where a.member = {request.Member}",
-            $"message where kind = 'Hidden' and gathering in {Array.ConvertAll(NodePaths.LinesOf(request.Actor), RoomId.OfChat)}",
+    public Sql Sign(NoticeRequest request)
+    {
+        // After some years nearly every chat has a hidden message, so only the recent ones are a sign.
+        Sql isRecent = $"""
+            h.kind = 'Hidden' and (h.at > {request.Since} or (select decided_at from appeal
+                where gathering = h.gathering and seq = h.target) > {request.Since})
+            """;
+        var chats = Array.ConvertAll(NodePaths.LinesOf(request.Actor), RoomId.OfChat);
+        return Sql.AnyRow(
+            $"attendance_mark a join message h on h.gathering = a.gathering and {isRecent} where a.member = {request.Member}",
+            $"message h where h.gathering in {chats} and {isRecent}",
             threads.HiddenRows(request.Member)
         );
+    }
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
     {

@@ -5,10 +5,15 @@ namespace Modules.Meetings;
 /// <summary>Paper counts to confirm, and meetings that were entered late.</summary>
 internal sealed class VoteNoticeSource(VoteQueries votes, LateEntries lateEntries) : IFeature, INoticeSource
 {
+    // The cross joins fix the order. Otherwise SQLite reads every meeting that the member has attended.
     public Sql Sign(NoticeRequest request) =>
         Sql.AnyRow(
-            $"roster_line r join late_entry l on l.gathering = r.gathering where r.member = {request.Member}",
-            $"attendance_mark a join late_entry l on l.gathering = a.gathering where a.member = {request.Member}"
+            VoteQueries.OpenOnPaper(request.Member),
+            $"""
+            attendance_mark a cross join late_entry l cross join gathering g
+            where a.member = {request.Member} and l.gathering = a.gathering and g.id = l.gathering
+                and g.summoned_at > {request.Since}
+            """
         );
 
     public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)

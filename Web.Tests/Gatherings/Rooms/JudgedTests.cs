@@ -4,6 +4,7 @@ using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Platform.Core;
 using Platform.Organisation;
+using Platform.Storage;
 using Web.Tests.Live;
 using Web.Tests.Support;
 
@@ -161,6 +162,36 @@ public sealed class JudgedTests(HubServer hub) : IClassFixture<HubServer>
                 officer,
                 Tenant.Branch,
                 new EndOffice(Moves.Request(), Tenant.OffRoster.Id, Role.Instructor, "测试完毕")
+            );
+        }
+    }
+
+    [Fact]
+    public async Task An_old_hiding_costs_no_reading_until_its_appeal_is_decided()
+    {
+        var (id, seq) = await SaidAsync();
+        var author = await hub.ActorAsync(Tenant.Member);
+        var source = hub
+            .Services.GetServices<INoticeSource>()
+            .Single(static it => it.GetType().Name == "ModerationNoticeSource");
+        await hub.SubmitAsync(id, new Hide(await hub.ActorAsync(Tenant.Officer), seq, "与主题无关"));
+        await hub.SubmitAsync(id, new Appeal(author, seq, "断章取义"));
+        hub.Clock.Elapse(TimeSpan.FromSeconds(2));
+        var now = hub.Clock.GetUtcNow();
+
+        Assert.Equal((true, 1), await NewsAsync(now.AddHours(-1)));
+        Assert.Equal((false, 0), await NewsAsync(now.AddSeconds(-1)));
+        await hub.SubmitAsync(id, new DecideAppeal(await hub.ActorAsync(Tenant.OfficerAbove), seq, true, ""));
+        Assert.Equal((true, 1), await NewsAsync(now.AddSeconds(-1)));
+
+        async Task<(bool HasSign, int Notices)> NewsAsync(DateTimeOffset since)
+        {
+            var request = new NoticeRequest(author, since, now);
+            return (
+                await hub
+                    .Services.GetRequiredService<HubDatabase>()
+                    .First<bool>($"select case when {source.Sign(request)} then 1 else 0 end"),
+                (await source.Read(request, default)).Count(it => it.Id == $"{id}/{seq}")
             );
         }
     }
