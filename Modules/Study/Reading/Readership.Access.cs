@@ -32,16 +32,25 @@ public sealed partial class Readership
             ? await Followed(actor, cancellation)
             : OwnStudy.None;
         var (reading, now) = (await Get(actor, own), clock.GetUtcNow());
-        var places = (
-            await Task.WhenAll(ids.Distinct().Select(id => shelves.Open(id).AsTask())).WaitAsync(cancellation)
-        ).SelectMany(static item => item is { WithdrawnAt: null } ? item.Places : []);
-        return places
-            .GroupBy(static place => place.Id)
-            .Where(item =>
-                item.Any(place => reading.Opens(place, now))
-                || StudyRules.AuthorizeOversee(actor, item.First().Path) is null
+        var readable = new Dictionary<string, Placed[]>();
+        foreach (
+            var item in await Task.WhenAll(Array.ConvertAll(ids, id => shelves.Open(id).AsTask()))
+                .WaitAsync(cancellation)
+        )
+        {
+            if (
+                item is { WithdrawnAt: null, Places: [var first, ..] places }
+                && (
+                    Array.Exists(places, place => reading.Opens(place, now))
+                    || StudyRules.AuthorizeOversee(actor, first.Path) is null
+                )
             )
-            .ToDictionary(static item => item.Key, static item => item.ToArray());
+            {
+                readable[first.Id] = places;
+            }
+        }
+
+        return readable;
     }
 
     /// <summary>

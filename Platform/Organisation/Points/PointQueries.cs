@@ -65,11 +65,10 @@ public sealed class PointQueries(HubDatabase database, IEnumerable<IPointOrigin>
         return (
             await database.First<PointTotals>(
                 $"""
-                select cast(coalesce(sum(points), 0) as bigint) as total,
-                    cast(coalesce(sum(case when local_date >= {month}
-                    and local_date < {month.AddMonths(1)} then points else 0 end), 0) as bigint) as month,
+                select (select cast(coalesce(sum(points), 0) as bigint) from ledger where member = {member}) as total,
+                    cast(coalesce(sum(points), 0) as bigint) as month,
                     cast(coalesce(sum(case when local_date = {today} then points else 0 end), 0) as bigint) as today
-                from ledger where member = {member}
+                from ledger where member = {member} and local_date >= {month} and local_date < {month.AddMonths(1)}
                 """,
                 cancellation
             )
