@@ -109,7 +109,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
         {
             // The write may or may not have happened. Deactivate, so that the next call reads what is stored.
             DeactivateOnIdle();
-            return Platform.Storage.DiskSpace.IsExhausted(fault) ? CommonRefusals.DiskFull : CommonRefusals.Unavailable;
+            return (fault.GetBaseException() as StateNotStoredException)?.Refusal ?? CommonRefusals.Unavailable;
         }
 
         GrainFactory.Notify(this.GetPrimaryKeyString(), new Notice(NoticeKinds.Own, key));

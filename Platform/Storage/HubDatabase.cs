@@ -28,8 +28,8 @@ public abstract partial class HubDatabase : IAsyncDisposable
 
     public abstract string ConnectionString { get; }
 
-    /// <summary>Orleans opens connections of its own here, for its membership and small states of grains.</summary>
-    public abstract DbDataSource GrainSource { get; }
+    /// <summary>Orleans opens connections of its own here, for the membership of a cluster.</summary>
+    public virtual DbDataSource MembershipSource => throw new NotSupportedException("A cluster needs PostgreSQL.");
 
     /// <summary>As far as <see cref="WatchAsync"/> has found.</summary>
     public virtual Reach Reach => Reach.Steady;
@@ -179,12 +179,6 @@ public abstract partial class HubDatabase : IAsyncDisposable
             return (await ReadAsync())!;
         }
     }
-
-    /// <summary>
-    /// Runs a write that brings its own connection. If the database has only one writer at a time, it waits for its
-    /// turn first.
-    /// </summary>
-    public virtual Task QueueWriteAsync(Func<Task> write) => write();
 
     /// <summary>
     /// Empties SQLite's write-ahead log, which holds earlier versions of pages in the order of their commits. While a long read is

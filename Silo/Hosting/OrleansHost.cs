@@ -20,8 +20,7 @@ namespace Silo.Hosting;
 /// </summary>
 internal static class OrleansHost
 {
-    private const string Postgres = "Npgsql",
-        Sqlite = "System.Data.SQLite";
+    private const string Postgres = "Npgsql";
 
     /// <summary>
     /// A call into a silo that died waits this long; every command may be sent again, so a short wait costs nothing.
@@ -93,7 +92,7 @@ internal static class OrleansHost
                 client.Configure<GatewayOptions>(static options => options.GatewayListRefreshPeriod = GatewayRefresh);
                 client.Services.Configure<TypeManifestOptions>(AllowOwnTypesOnly);
                 client.UseAdoNetClustering(options =>
-                    (options.Invariant, options.DataSource) = (Postgres, database.GrainSource)
+                    (options.Invariant, options.DataSource) = (Postgres, database.MembershipSource)
                 );
                 client.UseConnectionRetryFilter<GatewayRetry>();
                 client.UseTls(seal.Apply);
@@ -119,19 +118,10 @@ internal static class OrleansHost
             }
 
             OrleansDashboard.Add(silo, alone: !cluster.Join);
-            silo.Services.AddSingleton<IGrainStorage>(services => new QueuedGrainStorage(
-                services.GetRequiredKeyedService<IGrainStorage>(database.Product),
-                database
-            ));
-            silo.AddAdoNetGrainStorage(database.Product, options =>
-            {
-                options.Invariant = database.Product == "sqlite" ? Sqlite : Postgres;
-                options.DataSource = database.GrainSource;
-                options.GrainStorageSerializer = new StateSerializer();
-            });
+            silo.Services.AddSingleton<IGrainStorage, JournalGrainStorage>();
             if (members is not null)
             {
-                Join(silo, cluster, database.GrainSource);
+                Join(silo, cluster, database.MembershipSource);
                 silo.UseTls(members.Apply);
             }
             else

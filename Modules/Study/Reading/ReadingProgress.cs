@@ -19,8 +19,8 @@ internal sealed record ReadingProgress(ReadingTotal[] Totals, ReadingStretch[] L
 internal sealed record ReadingTotal(DateOnly Day, string Item, TimeSpan Read, TimeSpan Heard);
 
 /// <summary>
-/// The Orleans storage provider for reading progress. It writes through the journal, so that 4,000 readers share a few commits.
-/// The ADO.NET provider would need one each.
+/// The Orleans storage provider for reading progress. It has a table of its own, in which a job finds the readers who have
+/// stopped.
 /// </summary>
 public sealed class ReadingStorage(CommandRunner commands, ReadingRows stored, TimeProvider clock) : IGrainStorage
 {
@@ -57,7 +57,7 @@ public sealed class ReadingStorage(CommandRunner commands, ReadingRows stored, T
     {
         if (await commands.Run(changes) is { } refusal)
         {
-            throw new OrleansException($"Reading progress was not stored: {refusal.Rule}");
+            throw new StateNotStoredException(refusal);
         }
     }
 }

@@ -60,7 +60,7 @@ internal sealed class PostgresDatabase : HubDatabase
     {
         (ConnectionString, _secondPoolSize) = (settings.ToString(), secondPoolSize);
         _pools = new PostgresPools(settings, secondPoolSize);
-        GrainSource = new CurrentSource(() => Pools.Grains, _pools.Grains.ConnectionString);
+        MembershipSource = new CurrentSource(() => Pools.Grains, _pools.Grains.ConnectionString);
         Bulk = new PostgresBulkWriter();
     }
 
@@ -68,7 +68,7 @@ internal sealed class PostgresDatabase : HubDatabase
 
     public override string ConnectionString { get; }
 
-    public override DbDataSource GrainSource { get; }
+    public override DbDataSource MembershipSource { get; }
 
     public override Reach Reach => _watch?.Reach ?? Reach.Unsure;
 

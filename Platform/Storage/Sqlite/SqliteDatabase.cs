@@ -53,7 +53,6 @@ public sealed class SqliteDatabase : HubDatabase
         _folder = folder;
         _writer = writer;
         Bulk = new SqliteBulkWriter();
-        GrainSource = new ErasingSource(ConnectionString);
     }
 
     public override string Product => "sqlite";
@@ -65,8 +64,6 @@ public sealed class SqliteDatabase : HubDatabase
             Mode = SqliteOpenMode.ReadWrite,
             DefaultTimeout = BusyMs / 1000,
         }.ToString();
-
-    public override DbDataSource GrainSource { get; }
 
     internal override string AwayMessage => $"The database file {Path.Combine(_folder, FileName)} cannot be opened.";
 
@@ -165,12 +162,6 @@ public sealed class SqliteDatabase : HubDatabase
         {
             // A hub whose disk has no room for the copy still serves, and the next start tries again.
         }
-    }
-
-    public override async Task QueueWriteAsync(Func<Task> write)
-    {
-        using var turn = await WriteAsync(CancellationToken.None);
-        await write();
     }
 
     public override async Task<IReadOnlyList<T>> Query<T>(Sql sql, CancellationToken cancellation = default)
@@ -357,36 +348,15 @@ public sealed class SqliteDatabase : HubDatabase
         pragma cache_size = -16384;
         """;
 
-    /// <summary>SQLite then overwrites what it deletes. It holds for one connection, so each one that writes needs it.</summary>
-    private const string EraseDeleted = "pragma secure_delete = on";
-
     private const string WriterCache = "pragma cache_size = -32768";
 
+    // With secure_delete, SQLite overwrites what it deletes.
     private const string WriterSettings = $"""
         pragma journal_mode = wal;
         pragma synchronous = full;
-        {EraseDeleted};
+        pragma secure_delete = on;
         pragma busy_timeout = 5000;
         {WriterCache};
         pragma wal_autocheckpoint = 4000;
         """;
-
-    /// <summary>Orleans stores members' drafts through connections of its own.</summary>
-    private sealed class ErasingSource(string connectionString) : DbDataSource
-    {
-        public override string ConnectionString => connectionString;
-
-        protected override DbConnection CreateDbConnection()
-        {
-            var connection = new SqliteConnection(connectionString);
-            connection.StateChange += (_, change) =>
-            {
-                if (change.CurrentState == System.Data.ConnectionState.Open)
-                {
-                    connection.Execute(EraseDeleted);
-                }
-            };
-            return connection;
-        }
-    }
 }

@@ -1,6 +1,10 @@
 using System.Net;
+using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans;
+using Orleans.Runtime;
+using Orleans.Storage;
 using Platform.Organisation;
 using Platform.Storage;
 using Web.Tests.Live;
@@ -65,21 +69,64 @@ public sealed class OwnStateTests(TalkativeHub hub) : IClassFixture<TalkativeHub
     [Fact]
     public async Task Grain_state_waits_for_the_one_writer_without_holding_a_thread()
     {
-        var (storage, id) = (
-            hub.Services.GetRequiredService<Orleans.Storage.IGrainStorage>(),
-            Orleans.Runtime.GrainId.Create("test", "m-queued")
-        );
+        var (storage, id) = (hub.Services.GetRequiredService<IGrainStorage>(), GrainId.Create("test", "m-queued"));
         Task written;
         using (var lease = await hub.Services.GetRequiredService<HubDatabase>().WriteAsync(default))
         {
             await using var busy = await lease.Connection.BeginTransactionAsync();
-            written = storage.WriteStateAsync("own", id, new Orleans.GrainState<List<int>>([7]));
+            written = storage.WriteStateAsync("own", id, new GrainState<List<int>>([7]));
         }
 
         await written;
-        var read = new Orleans.GrainState<List<int>>([]);
+        var read = new GrainState<List<int>>([]);
         await storage.ReadStateAsync("own", id, read);
         Assert.Equal([7], read.State);
+    }
+
+    [Fact]
+    public async Task An_activation_that_has_read_an_older_state_cannot_overwrite_a_newer_one()
+    {
+        var (storage, id) = (hub.Services.GetRequiredService<IGrainStorage>(), GrainId.Create("test", "m-twice"));
+        var (first, second) = (await ReadAsync(), await ReadAsync());
+        Assert.False(first.RecordExists);
+
+        first.State = [1];
+        await storage.WriteStateAsync("own", id, first);
+        await Assert.ThrowsAsync<InconsistentStateException>(() => storage.WriteStateAsync("own", id, second));
+        second = await ReadAsync();
+        Assert.Equal([1], second.State);
+
+        await storage.ClearStateAsync("own", id, second);
+        await Assert.ThrowsAsync<InconsistentStateException>(() => storage.WriteStateAsync("own", id, first));
+        Assert.True(await ReadAsync() is { RecordExists: false, State: [] });
+
+        async Task<GrainState<List<int>>> ReadAsync()
+        {
+            var read = new GrainState<List<int>>([]);
+            await storage.ReadStateAsync("own", id, read);
+            return read;
+        }
+    }
+
+    [Fact]
+    public async Task What_an_earlier_release_has_stored_is_read_and_added_to()
+    {
+        var member = await hub.AddMemberAsync();
+        var database = hub.Services.GetRequiredService<HubDatabase>();
+        var stored = """{"Drafts":[],"Muted":["g-loud"],"Points":3,"Read":[]}"""u8.ToArray();
+        await database.Execute(
+            $"insert into orleans_state (grain, state, service, payload, version) values ({member.Id}, 'own', 'hub', {stored}, 4)"
+        );
+
+        await hub.DoAsync(member, "/api/me/own/seen", new { points = 5 });
+
+        var (payload, version) = await database.First<(byte[], long)>(
+            $"select payload, version from orleans_state where grain = {member.Id}"
+        );
+        Assert.Equal(
+            ("""{"Drafts":[],"Muted":["g-loud"],"Points":5,"Read":[]}""", 5),
+            (Encoding.UTF8.GetString(payload), version)
+        );
     }
 
     [Fact]
