@@ -57,7 +57,7 @@ public sealed class ReadingStorage(CommandRunner commands, ReadingRows stored, T
     {
         if (await commands.Run(changes) is { } refusal)
         {
-            throw new StateNotStoredException(refusal);
+            throw new OrleansException($"Reading progress was not stored: {refusal.Rule}");
         }
     }
 }
