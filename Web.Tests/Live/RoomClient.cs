@@ -150,6 +150,18 @@ public sealed class RoomClient : IAsyncDisposable
         }
     }
 
+    /// <summary>The next sound, while the speaker sends this packet. The hub must accept it.</summary>
+    public Task<byte[]> HearAsync(RoomClient speaker, byte[] packet) =>
+        HearAsync(async () => Assert.Equal("ok", HubSocket.OutcomeOf(await speaker.Hub.Ask("Sound", packet))));
+
+    /// <summary>The next sound, while somebody speaks.</summary>
+    public async Task<byte[]> HearAsync(Func<Task> speak)
+    {
+        var sound = EventAsync("sound");
+        await Speaking.UntilHeardAsync(speak, sound);
+        return (await sound).GetBytesFromBase64();
+    }
+
     /// <summary>The names of the events that came before the next one of this name.</summary>
     public async Task<List<string>> BeforeAsync(string name)
     {

@@ -30,9 +30,8 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal("voice.closed", await OutcomeAsync(member, "Sound", Packet(number, "冒充")));
         Assert.Equal("voice.closed", await OutcomeAsync(outsider, "Sound", Packet(number, "冒充")));
         Assert.Equal(VoiceRefusals.Packets.Rule, await OutcomeAsync(chair, "Sound", Packet(number, Words)[..^1]));
-        await chair.Hub.Ask("Sound", Packet(number, Words));
 
-        Assert.Equal(Packet(number, Words), await HearAsync(listener));
+        Assert.Equal(Packet(number, Words), await listener.HearAsync(chair, Packet(number, Words)));
         await AssertNoSoundAsync(member);
         await AssertNoSoundAsync(outsider);
     }
@@ -47,9 +46,8 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
         await quiet.Hub.Ask("Listen", room, "silent");
         await gone.Hub.Ask("Leave", room);
 
-        await chair.Hub.Ask("Sound", Packet(await OpenAsync(chair), Words));
+        await chair.HearAsync(chair, Packet(await OpenAsync(chair), Words));
 
-        await HearAsync(chair);
         await AssertNoSoundAsync(quiet);
         await AssertNoSoundAsync(gone);
     }
@@ -91,8 +89,7 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
         await MicrophonesAsync(chair, 0);
         await using var listener = await EnterAsync(Tenant.Spare, room);
         var words = Packet(await OpenAsync(chair), Words);
-        await chair.Hub.Ask("Sound", words);
-        Assert.Equal(words, await HearAsync(listener));
+        Assert.Equal(words, await listener.HearAsync(chair, words));
     }
 
     [Fact]
@@ -108,9 +105,9 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
         var (number, head) = (await OpenAsync(chair), await HeadAsync());
         var secret = $"{Guid.NewGuid():N}";
 
-        await chair.Hub.Ask("Sound", Packet(number, secret));
+        var heard = await listener.HearAsync(chair, Packet(number, secret));
 
-        Assert.Equal(Packet(number, secret), await HearAsync(listener));
+        Assert.Equal(Packet(number, secret), heard);
         await chair.Hub.Ask("CloseMicrophone", room, number);
         Assert.Equal(head, await HeadAsync());
         // Closing saves whatever sound the room holds. On PostgreSQL no file would show it.
@@ -154,9 +151,11 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
             .GetInt32();
         var after = (await guest.GetAsync($"/api/guest/{room}/sound")).Json.GetProperty("last").GetInt64();
         var packets = Convert.ToBase64String(Packet(number, Words));
-        await guest.PostAsync($"/api/guest/{room}/sound", $$"""{"packets":"{{packets}}"}""");
+        var sound = await chair.HearAsync(() =>
+            guest.PostAsync($"/api/guest/{room}/sound", $$"""{"packets":"{{packets}}"}""")
+        );
 
-        Assert.Equal(Packet(number, Words), await HearAsync(chair));
+        Assert.Equal(Packet(number, Words), sound);
         var heard = (await guest.GetAsync($"/api/guest/{room}/sound?after={after}")).Json;
         Assert.Equal("周教授（来宾）", heard.GetProperty("open")[0].GetProperty("name").GetString());
         Assert.True(heard.GetProperty("last").GetInt64() > after);
@@ -204,9 +203,6 @@ public sealed class VoiceTests(HubServer hub) : IClassFixture<HubServer>
 
     private static async Task<int> OpenAsync(RoomClient client) =>
         (await client.Hub.Ask("OpenMicrophone", client.Room, "t-1", false)).GetProperty("seq").GetInt32();
-
-    private static async Task<byte[]> HearAsync(RoomClient client) =>
-        (await client.EventAsync("sound")).GetBytesFromBase64();
 
     private static async Task MicrophonesAsync(RoomClient client, int count)
     {

@@ -118,8 +118,7 @@ public sealed partial class GroupTests
             "number"
         );
         var packets = DemoVoice.Packets("group", own.GetInt32()).First();
-        await Do(guest, scene.ForGuest(to, "sound"), new { packets });
-        Assert.Equal(packets, (await member.EventAsync("sound")).GetBytesFromBase64());
+        Assert.Equal(packets, await member.HearAsync(() => Do(guest, scene.ForGuest(to, "sound"), new { packets })));
         var heard = (await guest.GetAsync(scene.ForGuest(to, "sound"))).Json.GetProperty("open");
         Assert.Equal(own.GetInt32(), heard[0].GetProperty("number").GetInt32());
     }

@@ -28,8 +28,7 @@ public sealed partial class StageTests
         {
             var microphone = (await client.Hub.Ask("OpenMicrophone", client.Room, "t-1", false)).GetProperty("seq");
             var packet = DemoVoice.Packets("group", microphone.GetInt32()).ElementAt(nth);
-            await client.Hub.Ask("Sound", packet);
-            Assert.Equal(packet, (await client.EventAsync("sound")).GetBytesFromBase64());
+            Assert.Equal(packet, await client.HearAsync(client, packet));
         }
     }
 

@@ -50,7 +50,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await using var keeping = await Subscriber.ConnectAsync(Hub, Tenant.Officer, node.Origin);
         await SubscribeAsync(losing, method, room, item);
         await SubscribeAsync(keeping, method, room, item);
-        await losing.HearAsync(await FeedAsync(keeping, method, room, item, "before-end"));
+        await FeedAsync(keeping, method, room, item, "before-end", heardBy: losing);
 
         await EndOfficesAsync(officer, node.Services);
         if (method is "Join" or "Watch" or "WatchRoster" or "Listen")
@@ -59,8 +59,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
             Assert.Equal("gathering.not-inside", await losing.AskAsync("Replay", room, 0, 10));
         }
 
-        var secret = await FeedAsync(keeping, method, room, item, "after-that");
-        await keeping.HearAsync(secret);
+        var secret = await FeedAsync(keeping, method, room, item, "after-that", heardBy: keeping);
         await losing.AssertNotHeardAsync(secret);
     }
 
@@ -94,9 +93,9 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
 
         Assert.Equal("right.officer-only", await losing.AskAsync("Extend", room, 5));
         await losing.HearAsync("\"open\":[]");
-        await keeping.HearAsync(await FeedAsync(keeping, "WatchRoster", room, "", "in-hospital"));
+        await FeedAsync(keeping, "WatchRoster", room, "", "in-hospital", heardBy: keeping);
         await keeping.DoAsync("Mute", room, Tenant.NonRegistered.Id, "off-topic");
-        await losing.HearAsync(await FeedAsync(keeping, "Join", room, "", "for-everybody"));
+        await FeedAsync(keeping, "Join", room, "", "for-everybody", heardBy: losing);
         await losing.AssertNotHeardAsync("in-hospital");
         await losing.AssertNotHeardAsync(Tenant.NonRegistered.Id);
     }
@@ -282,7 +281,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
 
         await losing.HearAsync(SeatNotice);
         await keeping.DoAsync("Extend", room, 5);
-        await keeping.HearAsync(await FeedAsync(keeping, "Join", room, "", "after-that"));
+        await FeedAsync(keeping, "Join", room, "", "after-that", heardBy: keeping);
         await losing.AssertNotHeardAsync("after-that");
 
         async Task MoveAsync(string path)
@@ -314,15 +313,26 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await subscriber.DoAsync(method, arguments);
     }
 
-    /// <summary>Puts words into the method's feed, and returns them as they are sent.</summary>
-    private async Task<string> FeedAsync(Subscriber secretary, string method, string room, string item, string words)
+    /// <summary>Puts words into the method's feed, waits until they are heard, and returns them as they are sent.</summary>
+    private async Task<string> FeedAsync(
+        Subscriber secretary,
+        string method,
+        string room,
+        string item,
+        string words,
+        Subscriber heardBy
+    )
     {
         if (method == "Listen")
         {
             var number = (await secretary.DoAsync("OpenMicrophone", room, "t-1", false)).GetProperty("seq").GetInt32();
             byte[] packet = [(byte)(number >> 8), (byte)number, 0, 0, 10, .. words.Select(static it => (byte)it)];
-            await secretary.DoAsync("Sound", Convert.ToBase64String(packet));
-            return Convert.ToBase64String(packet[6..]);
+            var sent = Convert.ToBase64String(packet[6..]);
+            await Speaking.UntilHeardAsync(
+                () => secretary.DoAsync("Sound", Convert.ToBase64String(packet)),
+                heardBy.HearAsync(sent)
+            );
+            return sent;
         }
 
         await (
@@ -337,6 +347,7 @@ public sealed class LostRightsTests(TwoNodes nodes) : IClassFixture<TwoNodes>
                     secretary.DoAsync("Post", item.Length > 0 ? item : room, new { clientId = words, text = words }),
             }
         );
+        await heardBy.HearAsync(words);
         return words;
     }
 
